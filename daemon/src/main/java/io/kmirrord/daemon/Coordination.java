@@ -15,8 +15,6 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.coordinator.heartbeat.HoldWatch;
 import io.kmirrord.daemon.coordinator.job.AdminDestination;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-import io.kmirrord.daemon.coordinator.job.LeaderTransactions;
-import io.kmirrord.daemon.coordinator.job.ReplicaConfigs;
 import io.kmirrord.daemon.coordinator.topics.RecoveredAccess;
 import io.kmirrord.daemon.coordinator.watch.DiskWatch;
 import io.kmirrord.daemon.monitoring.metrics.DaemonSnapshot;
@@ -26,6 +24,7 @@ import io.kmirrord.daemon.partition.LocalLeadership;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.rehearsal.Rehearser;
 import io.kmirrord.daemon.salvage.SalvageRoom;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.EventQueue;
 import io.kmirrord.daemon.sync.accounts.AdminAccounts;
 import io.kmirrord.daemon.sync.acls.AdminAcls;
@@ -55,8 +54,7 @@ import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
-import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.RoutedClients;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -72,7 +70,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
 /** Runs heartbeats and the coordination of mirrors. Confined to the node queue. */
@@ -96,8 +93,8 @@ final class Coordination implements AutoCloseable {
     private final MirrorCoordinator mirrors;
     private final DiskWatch disks;
     private final RecoveredAccess recovered;
-    private final AdminDestination destination;
-    private final Admin admin;
+
+    private final Cluster cluster;
     private final ProducerIdDrain drain;
     private final ClusterConfigs configs;
     private final EngineSources sources = new EngineSources();
@@ -124,20 +121,17 @@ final class Coordination implements AutoCloseable {
         StateTopicConfig impatient = config.destination().state().withTimeout(HEARTBEAT_TIMEOUT);
         heartbeats = StateClients.plainWriter(impatient, topic);
         probes = StateClients.plainWriter(impatient, topic);
-        admin = RoutedClients.admin(config.destination().client());
+        cluster = Cluster.connect(config.destination().client(), Calls::failure);
         drain = new ProducerIdDrain(config.destination().client());
         stateTopic = config.destination().stateTopic();
-        destination = new AdminDestination(
-                admin,
-                drain,
-                new LeaderTransactions(admin, config.destination().client()),
-                new ReplicaConfigs(admin, config.destination().client(), stateTopic));
-        Supplier<CompletableFuture<Admin>> shared = () -> CompletableFuture.completedFuture(admin);
+        AdminDestination destination =
+                new AdminDestination(cluster, drain, config.destination().client(), stateTopic);
+        Supplier<Cluster> shared = () -> cluster;
         configs = new DestinationConfigs(new AdminConfigs(shared), stateTopic);
         ClusterGroups groups = new AdminGroups(GroupType.CONSUMER, Role.DAEMON, shared);
         ClusterGroups shares = new AdminGroups(GroupType.SHARE, Role.DAEMON, shared);
         Function<String, GroupCommits> commits =
-                mirror -> new ProducerCommits(config.destination().client(), admin, idOfGroups(stateTopic, mirror));
+                mirror -> new ProducerCommits(config.destination().client(), cluster, idOfGroups(stateTopic, mirror));
         CoordinatorParts parts = new CoordinatorParts(
                 node,
                 topic,
@@ -151,7 +145,7 @@ final class Coordination implements AutoCloseable {
                 configs,
                 new AdminAccounts(shared),
                 new AdminAcls(shared),
-                (type, mirror) -> type == GroupType.SHARE ? new ShareCommits(admin) : commits.apply(mirror),
+                (type, mirror) -> type == GroupType.SHARE ? new ShareCommits(cluster) : commits.apply(mirror),
                 stateTopic,
                 config.destination().progressTopic(),
                 hello.nodeId(),
@@ -163,26 +157,27 @@ final class Coordination implements AutoCloseable {
         mirrors = new MirrorCoordinator(
                 parts,
                 config.cleanup(),
-                () -> new Clients(sourceClients, network, config.destination().state(), admin));
+                () -> new Clients(sourceClients, network, config.destination().state(), cluster));
         mirrors.start();
         recovered = new RecoveredAccess(parts);
         disks = new DiskWatch(
                 parts,
-                admin,
+                cluster,
                 config.destination().client(),
                 () -> mirrors.coordinated().keySet());
         forgotten = new ForgottenFences(node, bridge, topic);
         forgotten.start();
         holds = new HoldWatch(node, bridge, topic, System::currentTimeMillis);
         holds.start();
-        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic, admin);
+        rehearser = new Rehearser(config, hello.nodeId(), bridge, topic, cluster);
         topic.listen(rehearser);
         heartbeatWriter = startHeartbeats(config, bridge, parts, addresses);
         settling = settling(
                 writer,
                 groups,
                 shares,
-                mirror -> new ProducerCommits(config.destination().client(), admin, idOfStops(parts.nodeId(), mirror)));
+                mirror ->
+                        new ProducerCommits(config.destination().client(), cluster, idOfStops(parts.nodeId(), mirror)));
     }
 
     Response.BridgeState bridgeState() {
@@ -217,30 +212,25 @@ final class Coordination implements AutoCloseable {
     private GroupSettling settling(
             StateWriter writer, ClusterGroups groups, ClusterGroups shares, Function<String, GroupCommits> commits) {
         StopSettling groupSettling = new StopSettling(
-                GroupType.CONSUMER,
-                topic,
-                writer,
-                groups,
-                mirror -> fence(admin, stateTopic, mirror),
-                commits,
-                SETTLING_PATIENCE,
-                GATHERING);
+                GroupType.CONSUMER, topic, writer, groups, this::fence, commits, SETTLING_PATIENCE, GATHERING);
         StopSettling shareSettling = new StopSettling(
                 GroupType.SHARE,
                 topic,
                 writer,
                 shares,
                 mirror -> CompletableFuture.completedFuture(null),
-                mirror -> new ShareCommits(admin),
+                mirror -> new ShareCommits(cluster),
                 SETTLING_PATIENCE,
                 GATHERING);
         return (mirror, partition) -> CompletableFuture.allOf(
                 groupSettling.settle(mirror, partition), shareSettling.settle(mirror, partition));
     }
 
-    private static CompletableFuture<Void> fence(Admin admin, String stateTopic, String mirror) {
-        return Answers.future(
-                admin.fenceProducers(List.of(idOfGroups(stateTopic, mirror))).all());
+    private CompletableFuture<Void> fence(String mirror) {
+        return Calls.start(() -> cluster.call(
+                "fencing the group sync",
+                client -> client.fenceProducers(List.of(idOfGroups(stateTopic, mirror)))
+                        .all()));
     }
 
     /** Transactional id of a mirror's group offsets: under the prefix that the daemons' principal may already write to. */
@@ -272,7 +262,7 @@ final class Coordination implements AutoCloseable {
 
     /** Lists the topics of this cluster. Thread-safe. */
     CompletableFuture<Set<UUID>> topicIds() {
-        return destination.topicNames().thenApply(Map::keySet);
+        return Calls.start(() -> cluster.topicsById().keySet());
     }
 
     /** Name of this host, for operators. */
@@ -375,6 +365,6 @@ final class Coordination implements AutoCloseable {
         heartbeats.close();
         probes.close();
         drain.close();
-        admin.close(ADMIN_CLOSE);
+        cluster.close(ADMIN_CLOSE);
     }
 }

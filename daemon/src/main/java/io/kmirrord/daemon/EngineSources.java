@@ -5,22 +5,28 @@ import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.coordinator.topics.SourceDrills;
 import io.kmirrord.daemon.partition.Engine;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.RpoEvidence;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.stage.MirroredTopics;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
+import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,81 +41,77 @@ final class EngineSources implements SourceAccess {
     }
 
     @Override
-    public CompletableFuture<SourceListing> allTopics(String mirror) {
-        Engine present = engine;
-        return present == null ? notYet() : present.allTopics(mirror);
+    public SourceListing allTopics(String mirror) {
+        return Calls.await(() -> request(present -> present.allTopics(mirror)));
     }
 
     @Override
-    public CompletableFuture<SourceAdmin> admin(String mirror) {
-        Engine present = engine;
-        return present == null ? notYet() : present.admin(mirror);
+    public SourceAdmin admin(String mirror) {
+        return Calls.await(() -> request(present -> present.admin(mirror)));
     }
 
     @Override
-    public CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> topics) {
-        Engine present = engine;
-        return present == null ? notYet() : present.upstream(mirror, topics);
+    public Optional<Grantee> grantee(String mirror) {
+        CompletableFuture<SourceAdmin> admin = request(present -> present.admin(mirror));
+        return admin.state() == Future.State.SUCCESS
+                ? Optional.of(admin.resultNow().grantee())
+                : Optional.empty();
     }
 
     @Override
-    public CompletableFuture<Map<String, FormerMirror>> formerMirrors(String mirror, Map<String, UUID> topics) {
-        Engine present = engine;
-        return present == null ? notYet() : present.formerMirrors(mirror, topics);
+    public Map<String, List<Hop>> upstream(String mirror, Map<String, UUID> topics) {
+        return Calls.await(() -> request(present -> present.upstream(mirror, topics)));
+    }
+
+    @Override
+    public Map<String, FormerMirror> formerMirrors(String mirror, Map<String, UUID> topics) {
+        return Calls.await(() -> request(present -> present.formerMirrors(mirror, topics)));
     }
 
     @Override
     public CompletableFuture<SourcePosition> position(PartitionId partition, String topic) {
-        Engine present = engine;
-        return present == null ? notYet() : present.position(partition, topic);
+        return request(present -> present.position(partition, topic));
     }
 
     @Override
-    public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
+    public Map<String, String> unconfirmedLimits(String mirror) {
+        return state(mirror, RpoEvidence::unconfirmed).orElse(Map.of());
+    }
+
+    @Override
+    public List<UnfinishedSwitchover> switchovers(String mirror) {
+        return state(
+                        mirror,
+                        (view, clusterId) -> UnfinishedSwitchover.of(view).stream()
+                                .filter(one -> one.held().mirror().equals(mirror))
+                                .filter(one -> one.held().destination().equals(clusterId))
+                                .toList())
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<SourceSite> site(String mirror) {
+        return state(mirror, (view, _) -> SourceSite.of(view));
+    }
+
+    @Override
+    public Set<UUID> drilled(String mirror) {
+        return state(mirror, SourceDrills::topicIds).orElse(Set.of());
+    }
+
+    @Override
+    public List<MirroredTopic> opposite(String mirror) {
+        return state(mirror, MirroredTopics::from).orElse(List.of());
+    }
+
+    private <T> Optional<T> state(String mirror, BiFunction<StateView, String, T> query) {
+        return Calls.await(() -> request(present -> present.sourceState(mirror, query)));
+    }
+
+    private <T> CompletableFuture<T> request(Function<Engine, CompletableFuture<T>> request) {
         Engine present = engine;
         return present == null
-                ? notYet()
-                : present.sourceState(mirror, (view, clusterId) -> RpoEvidence.unconfirmed(view, clusterId))
-                        .thenApply(found -> found.orElse(Map.of()));
-    }
-
-    @Override
-    public CompletableFuture<List<UnfinishedSwitchover>> switchovers(String mirror) {
-        Engine present = engine;
-        return present == null
-                ? notYet()
-                : present.sourceState(
-                                mirror,
-                                (view, clusterId) -> UnfinishedSwitchover.of(view).stream()
-                                        .filter(one -> one.held().mirror().equals(mirror))
-                                        .filter(one -> one.held().destination().equals(clusterId))
-                                        .toList())
-                        .thenApply(found -> found.orElse(List.of()));
-    }
-
-    @Override
-    public CompletableFuture<Optional<SourceSite>> site(String mirror) {
-        Engine present = engine;
-        return present == null ? notYet() : present.sourceState(mirror, (view, clusterId) -> SourceSite.of(view));
-    }
-
-    @Override
-    public CompletableFuture<Set<UUID>> drilled(String mirror) {
-        Engine present = engine;
-        return present == null
-                ? notYet()
-                : present.sourceState(mirror, SourceDrills::topicIds).thenApply(found -> found.orElse(Set.of()));
-    }
-
-    @Override
-    public CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
-        Engine present = engine;
-        return present == null
-                ? notYet()
-                : present.sourceState(mirror, MirroredTopics::from).thenApply(found -> found.orElse(List.of()));
-    }
-
-    private static <T> CompletableFuture<T> notYet() {
-        return CompletableFuture.failedFuture(new IllegalStateException("the daemon is still starting"));
+                ? CompletableFuture.failedFuture(new IllegalStateException("the daemon is still starting"))
+                : request.apply(present);
     }
 }

@@ -4,6 +4,7 @@ package io.kmirrord.cli.cluster;
 import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ConnectionCheck;
 import java.time.Duration;
@@ -47,6 +48,10 @@ public final class AdminSession implements AutoCloseable {
             session.close();
             throw e instanceof StateTopicException ? ClientErrors.of(e) : e;
         }
+    }
+
+    public Cluster cluster() {
+        return client.cluster();
     }
 
     public Admin admin() {

@@ -259,7 +259,7 @@ final class AdminTopics implements TopicLookup {
 
     @Override
     public void close() {
-        cluster.admin().close(Duration.ofSeconds(1));
+        cluster.close(Duration.ofSeconds(1));
     }
 
     @Override

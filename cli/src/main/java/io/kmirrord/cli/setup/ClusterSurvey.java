@@ -2,13 +2,15 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.cluster.AdminSession;
+import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.AdminBrokers;
-import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
-import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.cluster.AdminBrokers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
+import io.kmirrord.statetopic.kafka.Login;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -17,13 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.CommonClientConfigs;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.Node;
@@ -35,7 +35,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.utils.Utils;
 
 /** Reads a cluster with an administrator's credentials. Sends no request that changes anything. For one thread; blocks. */
-record ClusterSurvey(AdminSession session) {
+record ClusterSurvey(Cluster cluster) {
     private static final int MOST_ADDRESSES = 5;
     private static final long FLOOR_BYTES = 10L << 30;
     private static final int FLOOR_DIVISOR = 20;
@@ -50,14 +50,12 @@ record ClusterSurvey(AdminSession session) {
      */
     static ClusterFacts read(String name, StateTopicConfig config, Predicate<String> synced) {
         try (AdminSession session = AdminSession.open(config)) {
-            return new ClusterSurvey(session).facts(name, config, synced);
+            return new ClusterSurvey(session.cluster()).facts(name, config, synced);
         }
     }
 
     private ClusterFacts facts(String name, StateTopicConfig config, Predicate<String> synced) {
-        Admin admin = session.admin();
-        DescribeClusterResult cluster = admin.describeCluster();
-        List<Node> nodes = session.await(cluster.nodes(), "listing brokers").stream()
+        List<Node> nodes = cluster.brokers().stream()
                 .sorted(Comparator.comparingInt(Node::id))
                 .toList();
         String addresses = nodes.stream()
@@ -65,33 +63,36 @@ record ClusterSurvey(AdminSession session) {
                 .map(node -> Utils.formatAddress(node.host(), node.port()))
                 .collect(Collectors.joining(","));
         ClientSecurity security = security(config, nodes, addresses);
-        ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
+
         Map<String, FeatureLevel> features =
-                optional(brokers.features(), "reading features").orElse(Map.of());
+                optional(client -> new AdminBrokers(() -> client).features()).orElse(Map.of());
         return new ClusterFacts(
                 name,
-                String.valueOf(session.await(cluster.clusterId(), "reading the cluster id")),
+                String.valueOf(cluster.id()),
                 addresses,
                 config.stateTopic(),
                 config.progressTopic(),
                 security,
                 versions(nodes, features),
                 new ClusterFacts.BrokerFacts(
-                        optional(brokers.configs(), "reading broker configs", ClusterAuthorizationException.class)
+                        optional(
+                                        client -> new AdminBrokers(() -> client).configs(),
+                                        ClusterAuthorizationException.class)
                                 .orElse(Map.of()),
                         features,
-                        optional(brokers.groups(synced), "listing groups")
+                        optional(client -> new AdminBrokers(() -> client).groups(synced))
                                 .map(ClusterBrokers.Groups::byFeature)
                                 .orElse(Map.of())
                                 .keySet()),
                 optional(
-                                Answers.future(
-                                        admin.describeAcls(AclBindingFilter.ANY).values()),
-                                "reading ACLs",
+                                client -> client.call(
+                                        "reading ACLs",
+                                        admin -> admin.describeAcls(AclBindingFilter.ANY)
+                                                .values()),
                                 SecurityDisabledException.class)
                         .map(Set::copyOf),
                 security.isScram() ? users() : Set.of(),
-                session.await(admin.listTopics().names(), "listing topics"),
+                cluster.topicNames(),
                 lowDisks(nodes));
     }
 
@@ -106,7 +107,7 @@ record ClusterSurvey(AdminSession session) {
         verifying.remove(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG);
         try (AdminSession trial = AdminSession.open(new StateTopicConfig(
                 verifying, config.stateTopic(), config.progressTopic(), config.timeout(), config.memory()))) {
-            new ClusterSurvey(trial).versions(nodes, Map.of());
+            new ClusterSurvey(trial.cluster()).versions(nodes, Map.of());
             return ClientSecurity.of(verifying);
         } catch (CliException e) {
             if (!NAME_MISMATCH.matcher(String.valueOf(e.getMessage())).find()) {
@@ -123,11 +124,9 @@ record ClusterSurvey(AdminSession session) {
             DescribeFeaturesOptions broker = new DescribeFeaturesOptions().nodeId(node.id());
             supported.put(
                     node.id(),
-                    optional(
-                                    Answers.future(session.admin()
-                                            .describeFeatures(broker)
-                                            .featureMetadata()),
-                                    "reading the version of broker " + node.id())
+                    optional(client -> client.call(
+                                    "reading the version of broker " + node.id(),
+                                    admin -> admin.describeFeatures(broker).featureMetadata()))
                             .map(metadata -> metadata.supportedFeatures().get(KafkaVersions.FEATURE))
                             .map(range -> (int) range.maxVersion())
                             .orElse(0));
@@ -137,26 +136,23 @@ record ClusterSurvey(AdminSession session) {
     }
 
     private Set<String> users() {
-        return optional(
-                        Answers.future(
-                                session.admin().describeUserScramCredentials().users()),
-                        "listing SCRAM users")
+        return optional(client -> client.call(
+                        "listing SCRAM users",
+                        admin -> admin.describeUserScramCredentials().users()))
                 .map(Set::copyOf)
                 .orElse(Set.of());
     }
 
     private Set<Integer> lowDisks(List<Node> nodes) {
         Set<Integer> low = new TreeSet<>();
-        session.admin()
-                .describeLogDirs(nodes.stream().map(Node::id).toList())
-                .descriptions()
-                .forEach((broker, response) -> {
-                    for (LogDirDescription dir : optional(
-                                    Answers.future(response),
-                                    "reading log directories",
-                                    ClusterAuthorizationException.class)
-                            .orElse(Map.of())
-                            .values()) {
+        cluster.require(
+                        "reading log directories",
+                        cluster.logDirs(nodes.stream().map(Node::id).toList()),
+                        problem -> !(problem instanceof UnsupportedVersionException
+                                || problem instanceof ClusterAuthorizationException))
+                .found()
+                .forEach((broker, dirs) -> {
+                    for (LogDirDescription dir : dirs.values()) {
                         if (dir.usableBytes().orElse(Long.MAX_VALUE)
                                 < Math.max(FLOOR_BYTES, dir.totalBytes().orElse(0) / FLOOR_DIVISOR)) {
                             low.add(broker);
@@ -167,19 +163,13 @@ record ClusterSurvey(AdminSession session) {
     }
 
     /** Returns nothing if the cluster lacks the request, as old versions and hosted services do. */
-    private <T> Optional<T> optional(CompletableFuture<T> response, String what) {
-        return optional(response, what, UnsupportedVersionException.class);
+    private <T> Optional<T> optional(Function<Cluster, T> read) {
+        return optional(read, UnsupportedVersionException.class);
     }
 
     /** Like the other overload, but also tolerates one more kind of failure. */
-    private <T> Optional<T> optional(CompletableFuture<T> response, String what, Class<? extends Throwable> tolerated) {
-        return session.await(
-                response.thenApply(Optional::of).exceptionallyCompose(failure -> {
-                    Throwable cause = Problems.unwrap(failure);
-                    return cause instanceof UnsupportedVersionException || tolerated.isInstance(cause)
-                            ? CompletableFuture.completedFuture(Optional.empty())
-                            : CompletableFuture.failedFuture(cause);
-                }),
-                what);
+    private <T> Optional<T> optional(Function<Cluster, T> read, Class<? extends Throwable> tolerated) {
+        return cluster.unless(
+                cause -> cause instanceof UnsupportedVersionException || tolerated.isInstance(cause), read);
     }
 }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.check;
 
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.daemon.partition.SourceConnection;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.PartitionFailures;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
@@ -268,8 +269,9 @@ final class SourceCheck {
 
     private void configs(SourceAdmin admin, Set<String> names) {
         try {
-            Map<String, ConfigAnswer> answers =
-                    names.isEmpty() ? Map.of() : await(admin.configs().read(names));
+            Map<String, ConfigAnswer> answers = names.isEmpty()
+                    ? Map.of()
+                    : await(Calls.start(() -> admin.configs().read(names)));
             answers.forEach((topic, answer) -> {
                 if (answer.refusal() != null) {
                     findings.topic(
@@ -293,7 +295,7 @@ final class SourceCheck {
             return;
         }
         try {
-            GroupList list = await(admin.groups().list(scope));
+            GroupList list = await(Calls.start(() -> admin.groups().list(scope)));
             if (!list.problems().isEmpty()) {
                 findings.add(
                         "groups",
@@ -311,8 +313,8 @@ final class SourceCheck {
             // DESCRIBE on the cluster lists groups whose offsets the principal cannot read.
             Set<String> tried =
                     scope.of(list).stream().sorted().limit(MOST_GROUPS).collect(Collectors.toSet());
-            for (String group :
-                    new TreeSet<>(await(admin.groups().offsets(tried)).denied())) {
+            for (String group : new TreeSet<>(
+                    await(Calls.start(() -> admin.groups().offsets(tried))).denied())) {
                 findings.topic(
                         "group " + group,
                         "DESCRIBE",
@@ -329,7 +331,7 @@ final class SourceCheck {
             return;
         }
         try {
-            AclAnswer answer = await(admin.acls().acls().read());
+            AclAnswer answer = await(Calls.start(() -> admin.acls().acls().read()));
             AclRefusal refusal = answer.refusal();
             if (refusal != null) {
                 findings.add(

@@ -4,12 +4,12 @@ package io.kmirrord.daemon.consistent;
 import io.kmirrord.daemon.partition.SourceClients;
 import io.kmirrord.protocol.net.NettyResources;
 import io.kmirrord.statetopic.StateTopicConfig;
-import org.apache.kafka.clients.admin.Admin;
+import io.kmirrord.statetopic.cluster.Cluster;
 
 /**
  * The access to both clusters that only a consistent failover needs. Immutable.
  *
  * @param destination the settings of its clients
- * @param admin of the destination; not closed by its users
+ * @param cluster of the destination; not closed by its users
  */
-public record Clients(SourceClients sources, NettyResources network, StateTopicConfig destination, Admin admin) {}
+public record Clients(SourceClients sources, NettyResources network, StateTopicConfig destination, Cluster cluster) {}

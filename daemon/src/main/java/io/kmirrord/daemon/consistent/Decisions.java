@@ -183,7 +183,7 @@ record Decisions(MirrorCalls calls, Clients clients, Journal journal, CleanerLim
     }
 
     Failover failover(Decision decision) {
-        return new Failover(calls.state(), GroupReset.of(calls, clients.admin()), decision);
+        return new Failover(calls.state(), GroupReset.of(calls, clients.cluster()), decision);
     }
 
     /**

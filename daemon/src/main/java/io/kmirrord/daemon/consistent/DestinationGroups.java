@@ -83,7 +83,7 @@ record DestinationGroups(ClusterGroups groups) {
 
     /** Returns the offsets of all these groups. */
     GroupOffsets read(Set<String> names) {
-        GroupOffsets present = response(DESTINATION, groups.offsets(names));
+        GroupOffsets present = response(DESTINATION, () -> groups.offsets(names));
         if (!present.failed().isEmpty()) {
             throw new NoAnswerException("the offsets of these groups cannot be read on the destination: "
                     + NameList.first(

@@ -18,16 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
 /** The destination's storage, as the {@link Window} changes it. Blocks, and fails with {@link NoAnswerException}. */
-record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Window.Store {
+record Disk(Journal journal, CleanerLimits limits, Cluster destination) implements Window.Store {
     /** The free share of a log directory below which an old recovery point is discarded. The bridge's default floor is half of it. */
     static final double LEAST_FREE = 0.1;
 
@@ -45,18 +43,17 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
 
     @Override
     public double freeShare(Set<String> topics) {
-        Cluster cluster = new Cluster(admin, TIMEOUT, Calls::failure);
+        Cluster cluster = destination.within(TIMEOUT);
         return freeShare(cluster, cluster.brokers().stream().map(Node::id).toList(), topics);
     }
 
     /** A broker that does not respond must not hide the full disk of another. */
     static double freeShare(Cluster cluster, List<Integer> brokers, Set<String> topics) {
         Results<Integer, Map<String, LogDirDescription>> described = cluster.logDirs(brokers);
-        if (described.found().isEmpty() && !described.failed().isEmpty()) {
-            throw Calls.failure(
-                    "describing the destination's log directories",
-                    described.failed().values().iterator().next());
-        }
+        String what = "describing the destination's log directories";
+        Calls.explained(
+                what + " failed",
+                () -> cluster.require(what, described, _ -> described.found().isEmpty()));
         List<LogDirDescription> scarce = described.found().values().stream()
                 .flatMap(directories -> directories.values().stream())
                 .filter(directory -> freeShare(directory) < 2 * LEAST_FREE)
@@ -64,7 +61,7 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
         if (scarce.isEmpty()) {
             return 1;
         }
-        Set<String> growing = growing(cluster.admin(), topics);
+        Set<String> growing = growing(cluster, topics);
         return scarce.stream()
                 .filter(directory -> directory.replicaInfos().keySet().stream()
                         .anyMatch(partition -> growing.contains(partition.topic())))
@@ -79,9 +76,11 @@ record Disk(Journal journal, CleanerLimits limits, Admin admin) implements Windo
     }
 
     /** Returns the topics whose size a cleaner limit affects. */
-    static Set<String> growing(Admin admin, Set<String> topics) {
-        AdminConfigs destination = new AdminConfigs(() -> CompletableFuture.completedFuture(admin));
-        return LogScanner.response(Journal.DESTINATION, destination.read(topics)).entrySet().stream()
+    static Set<String> growing(Cluster cluster, Set<String> topics) {
+
+        return LogScanner.response(Journal.DESTINATION, () -> new AdminConfigs(() -> cluster).read(topics))
+                .entrySet()
+                .stream()
                 .filter(topic -> grows(topic.getKey(), topic.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());

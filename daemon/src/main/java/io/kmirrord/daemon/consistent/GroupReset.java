@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
+import io.kmirrord.statetopic.cluster.Cluster;
+import java.util.concurrent.Future;
+import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
 import static io.kmirrord.daemon.shard.Calls.await;
@@ -48,13 +51,13 @@ import org.apache.kafka.common.TopicPartition;
 record GroupReset(
         ClusterGroups groups,
         Supplier<GroupCommits> commits,
-        BiFunction<String, Set<TopicPartition>, CompletableFuture<Void>> delete) {
-    static GroupReset of(MirrorCalls calls, Admin admin) {
+        BiFunction<String, Set<TopicPartition>, Future<Void>> delete) {
+    static GroupReset of(MirrorCalls calls, Cluster cluster) {
         return new GroupReset(
                 calls.parts().groups(),
                 () -> calls.parts().commits().apply(GroupType.CONSUMER, calls.mirror()),
                 (group, partitions) ->
-                        OffsetParts.delete(admin, group, partitions, new DeleteConsumerGroupOffsetsOptions()));
+                        OffsetParts.delete(cluster, group, partitions));
     }
 
     /**
@@ -87,7 +90,7 @@ record GroupReset(
 
     Changes changes(Decision decision, Scope scope) {
         GroupScope synced = new GroupScope(scope.settings().groups());
-        GroupList list = response(DESTINATION, groups.list(synced));
+        GroupList list = response(DESTINATION, () -> groups.list(synced));
         if (!list.problems().isEmpty()) {
             throw new NoAnswerException(
                     "the destination's groups cannot be listed: " + String.join("; ", list.problems()));
@@ -180,12 +183,15 @@ record GroupReset(
     Optional<String> apply(Decision decision, Scope scope) {
         try (GroupCommits holder = commits.get()) {
             // Fences the group sync, and waits for the end of its last transaction or of ours.
-            await("group offsets cannot be committed", holder::begin);
+            Calls.explained("group offsets cannot be committed", () -> {
+holder.begin();
+return holder;
+});
             Changes changes = changes(decision, scope);
             if (changes.obstacle().isPresent() || changes.count() == 0) {
                 return changes.obstacle();
             }
-            await("group offsets cannot be committed", () -> holder.commit(changes.commits()))
+            Calls.explained("group offsets cannot be committed", () -> holder.commit(changes.commits()))
                     .forEach((group, why) -> {
                         throw new NoAnswerException(
                                 "the offsets of group '" + group + "' cannot be committed: " + why.text());

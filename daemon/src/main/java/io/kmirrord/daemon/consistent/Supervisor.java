@@ -108,9 +108,9 @@ final class Supervisor implements AutoCloseable {
         this.uses = uses;
         this.calls = calls;
         this.discoverSoon = discoverSoon;
-        Journal journal = new Journal(calls.mirror(), clients.destination(), clients.admin());
+        Journal journal = new Journal(calls.mirror(), clients.destination(), clients.cluster());
         CleanerLimits limits = new CleanerLimits(calls.mirror(), calls.parts().controller());
-        window = new Window(calls.mirror(), new Disk(journal, limits, clients.admin()));
+        window = new Window(calls.mirror(), new Disk(journal, limits, clients.cluster()));
         decisions = new Decisions(calls, clients, journal, limits);
     }
 

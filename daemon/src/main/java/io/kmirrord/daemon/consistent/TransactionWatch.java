@@ -47,12 +47,12 @@ final class TransactionWatch {
             return new Leaders() {
                 @Override
                 public Map<TopicPartition, Long> ends(Set<TopicPartition> partitions) {
-                    return Calls.await(() -> destination.ends(partitions));
+                    return destination.ends(partitions);
                 }
 
                 @Override
                 public Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions) {
-                    return Calls.await(() -> destination.transactional(partitions, TIMEOUT));
+                    return destination.transactional(partitions, TIMEOUT);
                 }
             };
         }

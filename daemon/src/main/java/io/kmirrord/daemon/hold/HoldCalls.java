@@ -7,9 +7,9 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The operations of the local bridge on holds. They block, and throw {@link io.kmirrord.daemon.shard.NoAnswerException}. */
@@ -30,7 +30,7 @@ interface HoldCalls {
             if (System.nanoTime() - endNs > 0) {
                 throw new NoAnswerException("the broker has not applied metadata offset " + offset + " yet");
             }
-            Calls.await(() -> new CompletableFuture<Boolean>().completeOnTimeout(true, 50, TimeUnit.MILLISECONDS));
+            Calls.pause(Duration.ofMillis(50));
         }
     }
 

@@ -22,9 +22,8 @@ import io.kmirrord.statemachine.view.HeldTopics;
 import io.kmirrord.statemachine.view.Releases;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.client.StateClients;
-import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.RoutedClients;
-import io.kmirrord.statetopic.kafka.Topics;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.reader.TopicMemory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -175,20 +173,17 @@ public final class SourceCloser implements AutoCloseable {
     }
 
     private Local readLocal() {
-        Map<UUID, String> topics = new HashMap<>();
-        Admin admin;
+        Map<UUID, String> topics;
+        Cluster cluster;
         try {
-            admin = RoutedClients.admin(config.destination().client());
+            cluster = Cluster.connect(config.destination().client(), Calls::failure);
         } catch (KafkaException e) {
-            throw Calls.failure("connecting to this cluster", e);
+            throw new NoAnswerException("connecting to this cluster failed: " + Problems.text(e), e);
         }
         try {
-            Calls.await(
-                            "cannot list this cluster's topics",
-                            () -> Answers.future(admin.listTopics().listings()))
-                    .forEach(topic -> topics.put(Topics.id(topic.topicId()), topic.name()));
+            topics = Calls.explained("cannot list this cluster's topics", cluster::topicsById);
         } finally {
-            admin.close(Duration.ZERO);
+            cluster.close(Duration.ZERO);
         }
         Response.Description fences =
                 Calls.await(() -> bridge.send(new Request.Describe(List.of()), Response.Description.class));

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.partition;
 import io.kmirrord.daemon.replication.CopySettings;
 import io.kmirrord.daemon.replication.FetchRounds;
 import io.kmirrord.daemon.replication.LimitedTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.OutageLog;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
@@ -58,7 +59,8 @@ final class MirrorRuntime implements AutoCloseable {
                 connection.stateConfig(parts.stateConfig()),
                 parts.topic().clusterId());
         admin = connection.admin(name, settings);
-        retentions = new SourceRetentions(wanted -> admin.configs().read(wanted), System::nanoTime);
+        retentions =
+                new SourceRetentions(wanted -> Calls.start(() -> admin.configs().read(wanted)), System::nanoTime);
         source = new MirrorSource(
                 connection.client(), admin, positions, connection.profile().policy());
         watcher = new SourceWatcher(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.partition;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.view.TombstoneHistory;
@@ -34,9 +35,7 @@ record TombstoneDeadline(long atMs, long lowestMs, boolean overdue) {
         CompletableFuture<Optional<ReverseMirrors.StopEvidence>> stop = lag.recorded() && lag.contactMs() > 0
                 ? source.stopEvidence(partition)
                 : CompletableFuture.completedFuture(Optional.empty());
-        return source.admin()
-                .configs()
-                .read(Set.of(partition.topic()))
+        return Calls.start(() -> source.admin().configs().read(Set.of(partition.topic())))
                 .thenCombine(
                         stop,
                         (responses, evidence) ->

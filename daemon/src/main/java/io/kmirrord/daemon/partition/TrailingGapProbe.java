@@ -3,6 +3,7 @@ package io.kmirrord.daemon.partition;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -85,7 +86,7 @@ final class TrailingGapProbe {
     }
 
     private CompletableFuture<Boolean> isCompacted(String topic) {
-        return source.admin().configs().read(Set.of(topic)).thenApply(responses -> {
+        return Calls.start(() -> source.admin().configs().read(Set.of(topic))).thenApply(responses -> {
             ConfigAnswer response = responses.get(topic);
             TopicConfigs configs = response == null ? null : response.configs();
             return configs != null && configs.isCompacted() && !configs.isTrue(ConfigSettings.REMOTE_STORAGE);

@@ -12,17 +12,16 @@ import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
  * An Admin client of a source that accepts and returns the destination's topic names. ACLs are not translated, because a
- * mirror with a prefix neither syncs nor compares them. Thread-safe; does not block.
+ * mirror with a prefix neither syncs nor compares them. Thread-safe; blocks.
  *
  * @param source closed with this client
  */
@@ -48,19 +47,18 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> requested, long sinceMs) {
+    public Map<TopicPartition, List<String>> producers(Set<TopicPartition> requested, long sinceMs) {
         Renaming<TopicPartition> partitions = Renaming.ofPartitions(names);
-        return source.producers(partitions.source(requested), sinceMs).thenApply(partitions::local);
+        return partitions.local(source.producers(partitions.source(requested), sinceMs));
     }
 
     @Override
-    public CompletableFuture<AdminTransactions.Producers> transactionalProducers(
-            Set<TopicPartition> partitions, Duration timeout) {
+    public AdminTransactions.Producers transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
         return source.transactionalProducers(Renaming.ofPartitions(names).source(partitions), timeout);
     }
 
     @Override
-    public CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
+    public Map<Long, String> transactionalIds(Set<Long> producerIds, Duration timeout) {
         return source.transactionalIds(producerIds, timeout);
     }
 
@@ -80,7 +78,7 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
     }
 
     @Override
-    public CompletableFuture<String> clusterId() {
+    public String clusterId() {
         return source.clusterId();
     }
 
@@ -99,16 +97,13 @@ public record PrefixedAdmin(SourceAdmin source, TopicNames names) implements Sou
                 new ConfigRefusal(ConfigRefusal.Kind.MISSING, PrefixedGroups.UNMAPPED);
 
         @Override
-        public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> requested) {
-            Set<String> keys = Set.copyOf(requested);
-            return source.read(topics.source(keys))
-                    .thenApply(response -> topics.local(response, keys, new ConfigAnswer(null, MISSING)));
+        public Map<String, ConfigAnswer> read(Set<String> requested) {
+            return topics.local(source.read(topics.source(requested)), requested, new ConfigAnswer(null, MISSING));
         }
 
         @Override
-        public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
-            Set<String> keys = Set.copyOf(changes.keySet());
-            return source.alter(topics.source(changes)).thenApply(response -> topics.local(response, keys, MISSING));
+        public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
+            return topics.local(source.alter(topics.source(changes)), changes.keySet(), MISSING);
         }
     }
 }

@@ -14,15 +14,13 @@ import io.kmirrord.daemon.sync.groups.OffsetsLog;
 import io.kmirrord.statemachine.settings.TopicNames;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
-/** The groups and logs of a source under the destination's topic names. Group ids are unchanged. Thread-safe; does not block. */
+/** The groups and logs of a source under the destination's topic names. Group ids are unchanged. Thread-safe; blocks. */
 final class PrefixedGroups implements ClusterGroups {
     static final String UNMAPPED = "its name lacks the mirror's topic prefix; stop the topic";
 
@@ -35,64 +33,59 @@ final class PrefixedGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<GroupList> list(GroupScope scope) {
+    public GroupList list(GroupScope scope) {
         return source.list(scope);
     }
 
     @Override
-    public CompletableFuture<GroupOffsets> offsets(Set<String> groups) {
-        return source.offsets(groups).thenApply(response -> {
-            Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>(response.offsets());
-            offsets.replaceAll((group, committed) -> partitions.local(committed));
-            return new GroupOffsets(offsets, response.failed(), response.denied());
-        });
+    public GroupOffsets offsets(Set<String> groups) {
+        GroupOffsets response = source.offsets(groups);
+        Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>(response.offsets());
+        offsets.replaceAll((group, committed) -> partitions.local(committed));
+        return new GroupOffsets(offsets, response.failed(), response.denied());
     }
 
     @Override
-    public CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
-        return source.members(groups).thenApply(response -> {
-            Map<String, List<GroupMember>> renamed = new HashMap<>(response);
-            renamed.replaceAll((group, members) -> members.stream()
-                    .map(member -> new GroupMember(member.clientId(), partitions.local(member.assigned())))
-                    .toList());
-            return renamed;
-        });
+    public Map<String, List<GroupMember>> members(Set<String> groups) {
+
+        Map<String, List<GroupMember>> renamed = new HashMap<>(source.members(groups));
+        renamed.replaceAll((group, members) -> members.stream()
+                .map(member -> new GroupMember(member.clientId(), partitions.local(member.assigned())))
+                .toList());
+        return renamed;
     }
 
     @Override
-    public CompletableFuture<Set<String>> topics() {
+    public Set<String> topics() {
         return source.topics();
     }
 
     @Override
-    public CompletableFuture<LogStarts> logStarts(Set<TopicPartition> requested) {
+    public LogStarts logStarts(Set<TopicPartition> requested) {
         return lookUp(requested, source::logStarts);
     }
 
     @Override
-    public CompletableFuture<LogStarts> logStarts(Set<TopicPartition> requested, long sinceMs) {
+    public LogStarts logStarts(Set<TopicPartition> requested, long sinceMs) {
         return lookUp(requested, renamed -> source.logStarts(renamed, sinceMs));
     }
 
     @Override
-    public CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> requested) {
+    public LogStarts stableEnds(Set<TopicPartition> requested) {
         return lookUp(requested, source::stableEnds);
     }
 
-    private CompletableFuture<LogStarts> lookUp(
-            Set<TopicPartition> requested, Function<Set<TopicPartition>, CompletableFuture<LogStarts>> request) {
-        Set<TopicPartition> keys = new HashSet<>(requested);
-        return request.apply(partitions.source(keys))
-                .thenApply(response -> new LogStarts(
-                        partitions.local(response.starts()), partitions.local(response.failed(), keys, UNMAPPED)));
+    private LogStarts lookUp(Set<TopicPartition> requested, Function<Set<TopicPartition>, LogStarts> request) {
+        LogStarts response = request.apply(partitions.source(requested));
+        return new LogStarts(
+                partitions.local(response.starts()), partitions.local(response.failed(), requested, UNMAPPED));
     }
 
     @Override
-    public CompletableFuture<LogRanges> logs(Set<TopicPartition> requested) {
-        Set<TopicPartition> keys = new HashSet<>(requested);
-        return source.logs(partitions.source(keys))
-                .thenApply(response -> new LogRanges(
-                        partitions.local(response.ranges()), partitions.local(response.failed(), keys, UNMAPPED)));
+    public LogRanges logs(Set<TopicPartition> requested) {
+        LogRanges response = source.logs(partitions.source(requested));
+        return new LogRanges(
+                partitions.local(response.ranges()), partitions.local(response.failed(), requested, UNMAPPED));
     }
 
     @Override
@@ -101,12 +94,12 @@ final class PrefixedGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<Duration> retention() {
+    public Duration retention() {
         return source.retention();
     }
 
     @Override
-    public CompletableFuture<OffsetsLog> offsetsLog() {
+    public OffsetsLog offsetsLog() {
         return source.offsetsLog();
     }
 }

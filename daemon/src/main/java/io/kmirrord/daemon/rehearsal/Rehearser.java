@@ -21,7 +21,7 @@ import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,8 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +56,7 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
 
     private final FailoverPath path;
     private final StateTopic topic;
-    private final Admin admin;
+    private final Cluster cluster;
     private final Optional<LiveCredentials> credentials;
     private final TaskThread thread = new TaskThread("kmirrord-rehearsal", "destination");
     private final TaskThread.Task task;
@@ -73,8 +71,8 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     private volatile Rehearsal last = Rehearsal.NONE;
 
     /** Starts the thread. The first rehearsal follows shortly after this is added as a listener of the topic. */
-    public Rehearser(DaemonConfig config, int nodeId, BridgeClient bridge, StateTopic topic, Admin admin) {
-        this.admin = admin;
+    public Rehearser(DaemonConfig config, int nodeId, BridgeClient bridge, StateTopic topic, Cluster cluster) {
+        this.cluster = cluster;
         this.path = new FailoverPath(config.destination(), nodeId, bridge);
         this.topic = topic;
         credentials = LiveCredentials.in(config.destination().client());
@@ -191,11 +189,7 @@ public final class Rehearser implements StateTopic.Listener, AutoCloseable {
     /** Uses the open connections. The bridge already responds while its broker, which may be the only bootstrap address, recovers its logs. */
     private boolean isServing() {
         try {
-            DescribeClusterOptions options = new DescribeClusterOptions().timeoutMs((int) RETRY.toMillis());
-            return Calls.await(
-                            () -> Answers.future(admin.describeCluster(options).nodes()))
-                    .stream()
-                    .anyMatch(broker -> broker.id() == path.nodeId());
+            return cluster.within(RETRY).brokers().stream().anyMatch(broker -> broker.id() == path.nodeId());
         } catch (NoAnswerException e) {
             LOG.debug("no broker responds, which the health of the state topic reports", e);
             return false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.SourceClosedException;
 import io.kmirrord.daemon.sync.accounts.AdminAccounts;
@@ -16,30 +17,26 @@ import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statetopic.kafka.AdminBrokers;
-import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.AdminBrokers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import io.kmirrord.statetopic.kafka.Login;
-import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeProducersResult;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -57,7 +54,7 @@ public final class AdminSource implements SourceAdmin {
     private static final Logger LOG = LoggerFactory.getLogger(AdminSource.class);
     private static final Duration CLOSE = Duration.ofSeconds(1);
     private static final int UNDER_WAY_SECONDS = 30;
-    private static final int PRODUCERS_TIMEOUT_MS = 5_000;
+    private static final Duration PRODUCERS_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<String, Object> settings;
     private final Supplier<CompletableFuture<Optional<String>>> greeting;
@@ -70,13 +67,13 @@ public final class AdminSource implements SourceAdmin {
     private final ClusterAccounts accounts;
     private final ExecutorService io = Executors.newSingleThreadExecutor(task -> Threads.daemon("kmirrord-io-1", task));
     /** Confined to the thread of {@link #io}. */
-    private @Nullable Admin admin;
+    private @Nullable Cluster admin;
 
     /** The value of {@link #timeouts} when {@link #admin} was created; confined like it. */
     private long timeoutsBefore;
 
     /** The client that has reported the same cluster id as the greeting. */
-    private volatile @Nullable Admin verified;
+    private volatile @Nullable Cluster verified;
 
     private volatile boolean closed;
 
@@ -101,12 +98,8 @@ public final class AdminSource implements SourceAdmin {
     }
 
     @Override
-    public CompletableFuture<String> clusterId() {
-        return made().thenCompose(AdminSource::clusterId);
-    }
-
-    private static CompletableFuture<String> clusterId(Admin client) {
-        return Answers.future(client.describeCluster().clusterId());
+    public String clusterId() {
+        return made().id();
     }
 
     @Override
@@ -145,41 +138,28 @@ public final class AdminSource implements SourceAdmin {
     }
 
     @Override
-    public CompletableFuture<Map<TopicPartition, List<String>>> producers(
-            Set<TopicPartition> partitions, long sinceMs) {
-        Map<TopicPartition, List<String>> found = new ConcurrentHashMap<>();
-        return made().thenCompose(made -> ProducerChunks.forEach(
-                        partitions, Duration.ofMillis(PRODUCERS_TIMEOUT_MS), (chunk, options) -> {
-                            DescribeProducersResult requested = made.describeProducers(chunk, options);
-                            AtomicInteger listed = new AtomicInteger();
-                            return CompletableFuture.allOf(chunk.stream()
-                                            .map(partition -> Answers.future(requested.partitionResult(partition))
-                                                    .handle((state, problem) -> {
-                                                        // This only adds detail, so a broker that denies the request or
-                                                        // is too old for it is skipped.
-                                                        List<ProducerState> producers =
-                                                                problem == null ? state.activeProducers() : List.of();
-                                                        found.put(partition, writers(producers, sinceMs));
-                                                        return listed.addAndGet(producers.size());
-                                                    }))
-                                            .toArray(CompletableFuture<?>[]::new))
-                                    .thenApply(done -> listed.get());
-                        }))
-                .thenApply(done -> {
-                    found.values().removeIf(List::isEmpty);
-                    return found;
-                });
+    public Map<TopicPartition, List<String>> producers(Set<TopicPartition> partitions, long sinceMs) {
+        Cluster cluster = made();
+        Map<TopicPartition, List<String>> found = new HashMap<>();
+        ProducerChunks.forEach(partitions, PRODUCERS_TIMEOUT, (chunk, left) -> {
+            // This only adds detail, so a broker that denies the request or is too old for it is skipped.
+            Map<TopicPartition, List<ProducerState>> listed =
+                    cluster.within(left).producers(chunk).found();
+            listed.forEach((partition, producers) -> found.put(partition, writers(producers, sinceMs)));
+            return listed.values().stream().mapToInt(List::size).sum();
+        });
+        found.values().removeIf(List::isEmpty);
+        return found;
     }
 
     @Override
-    public CompletableFuture<AdminTransactions.Producers> transactionalProducers(
-            Set<TopicPartition> partitions, Duration timeout) {
-        return made().thenCompose(made -> AdminTransactions.producers(made, partitions, timeout));
+    public AdminTransactions.Producers transactionalProducers(Set<TopicPartition> partitions, Duration timeout) {
+        return AdminTransactions.producers(made(), partitions, timeout);
     }
 
     @Override
-    public CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
-        return made().thenCompose(made -> AdminTransactions.ids(made, producerIds, timeout));
+    public Map<Long, String> transactionalIds(Set<Long> producerIds, Duration timeout) {
+        return AdminTransactions.ids(made(), producerIds, timeout);
     }
 
     private static List<String> writers(List<ProducerState> producers, long sinceMs) {
@@ -207,7 +187,7 @@ public final class AdminSource implements SourceAdmin {
      * responses.
      */
     private void closeAdmin() {
-        Admin known = admin;
+        Cluster known = admin;
         admin = null;
         if (known != null) {
             CompletableFuture.delayedExecutor(UNDER_WAY_SECONDS, TimeUnit.SECONDS)
@@ -215,44 +195,45 @@ public final class AdminSource implements SourceAdmin {
         }
     }
 
-    private CompletableFuture<Admin> made() {
+    private Cluster made() {
         if (closed) {
-            return CompletableFuture.failedFuture(new SourceClosedException());
+            throw Calls.failure("connecting", new SourceClosedException());
         }
         CompletableFuture<Optional<String>> expected = greeting.get();
-        return expected.handle((greeted, refused) -> refused).thenCompose(refused -> {
-            try {
-                return CompletableFuture.supplyAsync(() -> admin(refused), io)
-                        .thenCompose(made -> verify(made, expected.join()));
-            } catch (RejectedExecutionException e) {
-                return CompletableFuture.failedFuture(new SourceClosedException());
-            }
-        });
+        // A rejected greeting closes the client even if this caller has stopped waiting.
+        Cluster made = Calls.await(() -> expected.handleAsync((_, refused) -> admin(refused), this::onIoThread));
+        expected.join().ifPresent(id -> verify(made, id));
+        return made;
+    }
+
+    private void onIoThread(Runnable task) {
+        try {
+            io.execute(task);
+        } catch (RejectedExecutionException _) {
+            throw new SourceClosedException();
+        }
     }
 
     /** The two clients have separate connections, which can lead to different clusters (hazards.md#wrong-source-cluster). */
-    private CompletableFuture<Admin> verify(Admin made, Optional<String> expected) {
-        if (made.equals(verified) || expected.isEmpty()) {
-            return CompletableFuture.completedFuture(made);
+    private void verify(Cluster made, String expected) {
+        String reported = made.equals(verified) ? expected : made.id();
+        if (!expected.equals(reported)) {
+            forget();
+            throw Calls.failure(
+                    "connecting",
+                    WireException.found(
+                            Errors.INCONSISTENT_CLUSTER_ID,
+                            "the connection for groups, configs and ACLs reports cluster id " + reported
+                                    + "; expected: " + expected + ". Check the bootstrap servers and the address map"));
         }
-        return clusterId(made).thenApply(reported -> {
-            if (!expected.get().equals(reported)) {
-                forget();
-                throw WireException.found(
-                        Errors.INCONSISTENT_CLUSTER_ID,
-                        "the connection for groups, configs and ACLs reports cluster id " + reported + "; expected: "
-                                + expected.get() + ". Check the bootstrap servers and the address map");
-            }
-            verified = made;
-            return made;
-        });
+        verified = made;
     }
 
-    private Admin admin(@Nullable Throwable refused) {
+    private Cluster admin(@Nullable Throwable refused) {
         if (closed) {
             throw new SourceClosedException();
         }
-        Admin known = admin;
+        Cluster known = admin;
         if (refused != null) {
             admin = null;
             if (known != null) {
@@ -263,7 +244,7 @@ public final class AdminSource implements SourceAdmin {
         if (known == null || timeouts.getAsLong() != timeoutsBefore) {
             closeAdmin();
             timeoutsBefore = timeouts.getAsLong();
-            known = RoutedClients.admin(settings);
+            known = Cluster.connect(settings, Calls::failure);
             admin = known;
         }
         return known;

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
+import io.kmirrord.statetopic.kafka.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.common.TopicPartition;
 
-/** Lists the producers of many partitions in turn, because DescribeProducers has no filter and no size limit. Does not block. */
+/** Lists the producers of many partitions in turn, because DescribeProducers has no filter and no size limit. Blocks. */
 final class ProducerChunks {
     private static final int GROWTH = 8;
 
@@ -18,28 +16,22 @@ final class ProducerChunks {
 
     /** Requests the producers of some partitions, keeps what it needs, and returns how many there were. */
     interface Listing {
-        CompletableFuture<Integer> list(List<TopicPartition> partitions, DescribeProducersOptions options);
+        int list(List<TopicPartition> partitions, Duration timeout);
     }
 
     private ProducerChunks() {}
 
-    /** Fails if a chunk does. The timeout covers all chunks. */
-    static CompletableFuture<Void> forEach(Collection<TopicPartition> partitions, Duration timeout, Listing listing) {
-        return next(List.copyOf(partitions), GROWTH, System.nanoTime() + timeout.toNanos(), listing);
-    }
-
-    private static CompletableFuture<Void> next(
-            List<TopicPartition> remaining, long most, long endNs, Listing listing) {
-        if (remaining.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+    /** The timeout covers all chunks. */
+    static void forEach(Collection<TopicPartition> partitions, Duration timeout, Listing listing) {
+        Deadline deadline = Deadline.in(timeout);
+        List<TopicPartition> remaining = List.copyOf(partitions);
+        long most = GROWTH;
+        while (!remaining.isEmpty()) {
+            int count = Math.clamp(most, 1, remaining.size());
+            int producers =
+                    listing.list(remaining.subList(0, count), deadline.left().plusMillis(1));
+            most = Math.min((long) GROWTH * count, count * PRODUCERS_PER_CHUNK / Math.max(1, producers));
+            remaining = remaining.subList(count, remaining.size());
         }
-        int count = (int) Math.max(1, Math.min(most, remaining.size()));
-        int leftMs = (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime()));
-        return listing.list(remaining.subList(0, count), new DescribeProducersOptions().timeoutMs(leftMs))
-                .thenCompose(producers -> next(
-                        remaining.subList(count, remaining.size()),
-                        Math.min((long) GROWTH * count, count * PRODUCERS_PER_CHUNK / Math.max(1, producers)),
-                        endNs,
-                        listing));
     }
 }

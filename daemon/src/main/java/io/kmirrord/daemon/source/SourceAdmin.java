@@ -6,15 +6,14 @@ import io.kmirrord.daemon.sync.acls.SourceAcls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
-/** Admin client of a source cluster, for groups, configs and ACLs. Thread-safe, does not block. */
+/** Admin client of a source cluster, for groups, configs and ACLs. Thread-safe; blocks. */
 public interface SourceAdmin extends AutoCloseable {
 
     /** Its ACLs, and this host's policy for them. */
@@ -24,7 +23,7 @@ public interface SourceAdmin extends AutoCloseable {
     Grantee grantee();
 
     /** Requests the cluster id. */
-    CompletableFuture<String> clusterId();
+    String clusterId();
 
     /** Forgets the known brokers: the next request starts from the bootstrap addresses. */
     void forget();
@@ -50,17 +49,16 @@ public interface SourceAdmin extends AutoCloseable {
      * @return by partition, a text for each that wrote at or after {@code sinceMs} by the source's clock; partitions that do not respond
      *     are omitted, as are all of sources before 2.8
      */
-    CompletableFuture<Map<TopicPartition, List<String>>> producers(Set<TopicPartition> partitions, long sinceMs);
+    Map<TopicPartition, List<String>> producers(Set<TopicPartition> partitions, long sinceMs);
 
     /** Requests the producer ids that have written transactions to partitions and have not expired. */
-    CompletableFuture<AdminTransactions.Producers> transactionalProducers(
-            Set<TopicPartition> partitions, Duration timeout);
+    AdminTransactions.Producers transactionalProducers(Set<TopicPartition> partitions, Duration timeout);
 
     /**
      * Requests the transactional ids of at least one producer id. Brokers omit, without an error, those that our principal may not
      * describe.
      */
-    CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout);
+    Map<Long, String> transactionalIds(Set<Long> producerIds, Duration timeout);
 
     @Override
     void close();

@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.verify;
 
 import io.kmirrord.daemon.partition.SourceConnection;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
@@ -210,7 +211,10 @@ final class Connections implements AutoCloseable {
     private TopicConfigs configs(Role role, String topic) throws InterruptedException {
         ClusterConfigs cluster = role == Role.MIRROR ? admin.configs() : configsHere;
         return required(
-                Objects.requireNonNull(await(cluster.read(Set.of(topic))).get(topic)), role, topic);
+                Objects.requireNonNull(
+                        await(Calls.start(() -> cluster.read(Set.of(topic)))).get(topic)),
+                role,
+                topic);
     }
 
     private TopicConfigs required(ConfigAnswer answer, Role role, String topic) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.verify;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -44,7 +45,7 @@ final class SourceCompaction {
 
     private ConfigAnswer read(String topic) throws InterruptedException {
         ConfigAnswer response = Objects.requireNonNull(
-                Connections.await(source.read(Set.of(topic))).get(topic));
+                Connections.await(Calls.start(() -> source.read(Set.of(topic)))).get(topic));
         known.put(topic, response);
         return response;
     }

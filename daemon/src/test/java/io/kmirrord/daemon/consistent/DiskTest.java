@@ -4,8 +4,11 @@ package io.kmirrord.daemon.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.fault.ConfigsAdmin;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -29,18 +32,22 @@ class DiskTest {
         Set<String> growing = Set.of("compacted", "tiered", "app-by-key-repartition");
         Set<String> topics = new HashSet<>(growing);
         IntStream.range(0, ConfigsAdmin.MAX_TOPICS).forEach(number -> topics.add("plain-" + number));
-        assertThat(Disk.growing(admin, topics)).isEqualTo(growing);
+        assertThat(Disk.growing(new Cluster(admin, Duration.ofMinutes(1), Calls::failure), topics))
+                .isEqualTo(growing);
     }
 
     @Test
     void aDeletedTopicDoesNotGrow() {
-        assertThat(Disk.growing(admin, Set.of("compacted", "deleted-by-key-repartition")))
+        assertThat(Disk.growing(
+                        new Cluster(admin, Duration.ofMinutes(1), Calls::failure),
+                        Set.of("compacted", "deleted-by-key-repartition")))
                 .containsExactly("compacted");
     }
 
     @Test
     void aTopicWhoseConfigsCannotBeReadIsAnError() {
-        assertThatThrownBy(() -> Disk.growing(admin, Set.of("compacted", "denied")))
+        assertThatThrownBy(() -> Disk.growing(
+                        new Cluster(admin, Duration.ofMinutes(1), Calls::failure), Set.of("compacted", "denied")))
                 .isInstanceOf(NoAnswerException.class)
                 .hasMessageContainingAll("topic denied", "authorization failed");
     }

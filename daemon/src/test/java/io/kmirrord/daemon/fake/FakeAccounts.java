@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
 import java.util.HashMap;
 import java.util.List;
@@ -41,12 +42,12 @@ public final class FakeAccounts implements ClusterAccounts {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, Map<String, Double>>> quotas() {
+    public synchronized Map<String, Map<String, Double>> quotas() {
         return answer(Map.copyOf(quotas), quotaFailure);
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, List<String>>> users() {
+    public synchronized Map<String, List<String>> users() {
         // Map.copyOf takes quadratic time for many numbered names, whose hash codes are adjacent.
         return answer(new HashMap<>(users), userFailure);
     }
@@ -56,10 +57,13 @@ public final class FakeAccounts implements ClusterAccounts {
         return Optional.of("mirror");
     }
 
-    private <T> CompletableFuture<T> answer(T value, @Nullable RuntimeException failure) {
+    private <T> T answer(T value, @Nullable RuntimeException failure) {
         if (silent) {
-            return new CompletableFuture<>();
+            Calls.await(CompletableFuture::new);
         }
-        return failure == null ? CompletableFuture.completedFuture(value) : CompletableFuture.failedFuture(failure);
+        if (failure != null) {
+            throw Calls.failure("a request", failure);
+        }
+        return value;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
 import io.kmirrord.daemon.sync.acls.AclCaller;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
@@ -12,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -78,8 +78,8 @@ public final class FakeAcls implements ClusterAcls {
     }
 
     @Override
-    public synchronized CompletableFuture<Set<String>> topics() {
-        return CompletableFuture.completedFuture(Set.copyOf(topics));
+    public synchronized Set<String> topics() {
+        return Set.copyOf(topics);
     }
 
     /** Creates users. */
@@ -112,8 +112,8 @@ public final class FakeAcls implements ClusterAcls {
     }
 
     @Override
-    public synchronized CompletableFuture<AclCaller> caller() {
-        return CompletableFuture.completedFuture(new AclCaller("User:kmirrord", allowsEveryone));
+    public synchronized AclCaller caller() {
+        return new AclCaller("User:kmirrord", allowsEveryone);
     }
 
     /** Sets whether the cluster reports that changes are allowed. */
@@ -147,40 +147,38 @@ public final class FakeAcls implements ClusterAcls {
     }
 
     @Override
-    public synchronized CompletableFuture<AclAnswer> read() {
+    public synchronized AclAnswer read() {
         if (failure != null) {
-            return CompletableFuture.failedFuture(failure);
+            throw Calls.failure("a request", failure);
         }
         AclAnswer answer = unreadable == null
                 ? new AclAnswer(clusterId, ranges, acls, null)
                 : new AclAnswer(clusterId, ranges, null, unreadable);
         asked.run();
-        return CompletableFuture.completedFuture(answer);
+        return answer;
     }
 
     @Override
-    public synchronized CompletableFuture<UserAnswer> users() {
-        return CompletableFuture.completedFuture(
-                unreadableUsers == null ? new UserAnswer(users, null) : new UserAnswer(null, unreadableUsers));
+    public synchronized UserAnswer users() {
+        return unreadableUsers == null ? new UserAnswer(users, null) : new UserAnswer(null, unreadableUsers);
     }
 
     @Override
-    public synchronized CompletableFuture<Boolean> mayAlter() {
-        return CompletableFuture.completedFuture(mayAlter);
+    public synchronized boolean mayAlter() {
+        return mayAlter;
     }
 
     @Override
-    public synchronized CompletableFuture<Map<AclBinding, AclRefusal>> add(List<AclBinding> some) {
+    public synchronized Map<AclBinding, AclRefusal> add(List<AclBinding> some) {
         return change("+ ", some, acls::add);
     }
 
     @Override
-    public synchronized CompletableFuture<Map<AclBinding, AclRefusal>> remove(List<AclBinding> some) {
+    public synchronized Map<AclBinding, AclRefusal> remove(List<AclBinding> some) {
         return change("- ", some, acls::remove);
     }
 
-    private CompletableFuture<Map<AclBinding, AclRefusal>> change(
-            String sign, List<AclBinding> some, Consumer<AclBinding> effect) {
+    private Map<AclBinding, AclRefusal> change(String sign, List<AclBinding> some, Consumer<AclBinding> effect) {
         Map<AclBinding, AclRefusal> refusals = new HashMap<>();
         for (AclBinding acl : some) {
             changes.add(sign + acl.entry().permissionType() + " " + acl.entry().principal());
@@ -191,6 +189,6 @@ public final class FakeAcls implements ClusterAcls {
                 refusals.put(acl, refusal);
             }
         }
-        return CompletableFuture.completedFuture(refusals);
+        return refusals;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
@@ -120,8 +121,8 @@ public final class FakeAdmin implements SourceAdmin {
     }
 
     @Override
-    public synchronized CompletableFuture<String> clusterId() {
-        return CompletableFuture.completedFuture(clusterId);
+    public synchronized String clusterId() {
+        return clusterId;
     }
 
     @Override
@@ -140,11 +141,10 @@ public final class FakeAdmin implements SourceAdmin {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<TopicPartition, List<String>>> producers(
-            Set<TopicPartition> partitions, long sinceMs) {
+    public synchronized Map<TopicPartition, List<String>> producers(Set<TopicPartition> partitions, long sinceMs) {
         Map<TopicPartition, List<String>> found = new HashMap<>(producers);
         found.keySet().retainAll(partitions);
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     /** Makes the listing of one partition's producers fail. */
@@ -153,23 +153,25 @@ public final class FakeAdmin implements SourceAdmin {
     }
 
     @Override
-    public synchronized CompletableFuture<AdminTransactions.Producers> transactionalProducers(
+    public synchronized AdminTransactions.Producers transactionalProducers(
             Set<TopicPartition> partitions, Duration timeout) {
-        return transactionResponses.thenApply(ready -> new AdminTransactions.Producers(
+        Calls.await(() -> transactionResponses);
+        return new AdminTransactions.Producers(
                 partitions.stream()
                         .flatMap(partition -> transactional.getOrDefault(partition, Set.of()).stream())
                         .collect(Collectors.toSet()),
                 partitions.stream()
                         .filter(withoutProducers::contains)
                         .<Throwable>map(_ -> new NotLeaderOrFollowerException("no leader"))
-                        .toList()));
+                        .toList());
     }
 
     @Override
-    public synchronized CompletableFuture<Map<Long, String>> transactionalIds(Set<Long> producerIds, Duration timeout) {
+    public synchronized Map<Long, String> transactionalIds(Set<Long> producerIds, Duration timeout) {
         Map<Long, String> found = new HashMap<>(transactionalIds);
         found.keySet().retainAll(producerIds);
-        return transactionResponses.thenApply(ready -> found);
+        Calls.await(() -> transactionResponses);
+        return found;
     }
 
     @Override

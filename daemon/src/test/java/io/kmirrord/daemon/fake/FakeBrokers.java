@@ -4,12 +4,11 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,11 +54,10 @@ public final class FakeBrokers implements ClusterBrokers {
     }
 
     @Override
-    public CompletableFuture<Map<Integer, Map<String, BrokerConfig>>> configs() {
+    public Map<Integer, Map<String, BrokerConfig>> configs() {
         Set<Integer> ids = running.get();
         synchronized (this) {
-            return CompletableFuture.completedFuture(
-                    ids.stream().collect(Collectors.toMap(id -> id, id -> Map.copyOf(configs))));
+            return ids.stream().collect(Collectors.toMap(id -> id, id -> Map.copyOf(configs)));
         }
     }
 
@@ -74,26 +72,26 @@ public final class FakeBrokers implements ClusterBrokers {
     }
 
     @Override
-    public synchronized CompletableFuture<Set<String>> hiddenTopics(Set<String> names) {
-        return CompletableFuture.completedFuture(names.stream().filter(hidden).collect(Collectors.toSet()));
+    public synchronized Set<String> hiddenTopics(Set<String> names) {
+        return names.stream().filter(hidden).collect(Collectors.toSet());
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, Integer>> runningReplicas(Set<String> topics) {
-        return CompletableFuture.completedFuture(Map.copyOf(replicas));
+    public synchronized Map<String, Integer> runningReplicas(Set<String> topics) {
+        return Map.copyOf(replicas);
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, FeatureLevel>> features() {
-        return CompletableFuture.completedFuture(Map.copyOf(features));
+    public synchronized Map<String, FeatureLevel> features() {
+        return Map.copyOf(features);
     }
 
     @Override
-    public synchronized CompletableFuture<Groups> groups(Predicate<String> selected) {
-        return CompletableFuture.completedFuture(new Groups(
+    public synchronized Groups groups(Predicate<String> selected) {
+        return new Groups(
                 groups.keySet().stream()
                         .filter(selected)
                         .collect(Collectors.groupingBy(groups::get, Collectors.toSet())),
-                unlisted));
+                unlisted);
     }
 }

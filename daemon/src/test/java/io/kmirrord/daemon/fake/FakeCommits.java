@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupCommits;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -63,12 +63,11 @@ public final class FakeCommits implements GroupCommits {
     }
 
     @Override
-    public synchronized CompletableFuture<Void> begin() {
+    public synchronized void begin() {
         begun++;
         expired = false;
         holder.set(this);
         holds = true;
-        return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -77,17 +76,16 @@ public final class FakeCommits implements GroupCommits {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, CommitRefusal>> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> asked) {
+    public synchronized Map<String, CommitRefusal> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> asked) {
         if (expired) {
             holds = false;
-            return CompletableFuture.failedFuture(new InvalidPidMappingException("expired"));
+            throw Calls.failure("a request", new InvalidPidMappingException("expired"));
         }
         beforeCommit.run();
         beforeCommit = () -> {};
         if (holder.get() != this) {
             holds = false;
-            return CompletableFuture.failedFuture(new ProducerFencedException("fenced"));
+            throw Calls.failure("a request", new ProducerFencedException("fenced"));
         }
         Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, offsets) -> {
@@ -104,14 +102,14 @@ public final class FakeCommits implements GroupCommits {
             }
         });
         commits.add(asked);
-        return CompletableFuture.completedFuture(refused);
+        return refused;
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> asked) {
+    public synchronized Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> asked) {
         if (holder.get() != this) {
             holds = false;
-            return CompletableFuture.failedFuture(new ProducerFencedException("fenced"));
+            throw Calls.failure("a request", new ProducerFencedException("fenced"));
         }
         Map<String, CommitRefusal> refused = new HashMap<>();
         asked.forEach((group, partitions) -> {
@@ -123,7 +121,7 @@ public final class FakeCommits implements GroupCommits {
                 groups.delete(group, partitions);
             }
         });
-        return CompletableFuture.completedFuture(refused);
+        return refused;
     }
 
     @Override

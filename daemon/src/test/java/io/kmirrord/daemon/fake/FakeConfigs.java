@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Topic configs of a cluster in memory. A topic without an entry has no configs of its own. Thread-safe by one lock. */
@@ -93,9 +93,9 @@ public final class FakeConfigs implements ClusterConfigs {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
+    public synchronized Map<String, ConfigAnswer> read(Set<String> topics) {
         if (failure != null) {
-            return CompletableFuture.failedFuture(failure);
+            throw Calls.failure("a request", failure);
         }
         Map<String, ConfigAnswer> answers = new HashMap<>();
         for (String topic : topics) {
@@ -106,11 +106,11 @@ public final class FakeConfigs implements ClusterConfigs {
                             ? new ConfigAnswer(new TopicConfigs(own(topic), inherited), null)
                             : new ConfigAnswer(null, refusal));
         }
-        return CompletableFuture.completedFuture(answers);
+        return answers;
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
+    public synchronized Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
         altered.add(Map.copyOf(changes));
         Map<String, ConfigRefusal> refused = new HashMap<>();
         changes.forEach((topic, change) -> {
@@ -128,6 +128,6 @@ public final class FakeConfigs implements ClusterConfigs {
                 change.removed().forEach(key -> set(topic, key, null));
             }
         });
-        return CompletableFuture.completedFuture(refused);
+        return refused;
     }
 }

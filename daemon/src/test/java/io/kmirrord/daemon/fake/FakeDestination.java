@@ -62,10 +62,10 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names) {
+    public synchronized Map<String, ReplicaViews> replicaConfigs(Set<String> names) {
         Map<String, ReplicaViews> found = new HashMap<>(replicaViews);
         found.keySet().retainAll(names);
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     public synchronized void topic(Topic topic) {
@@ -94,9 +94,8 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Nodes> nodes() {
-        return CompletableFuture.completedFuture(
-                new Nodes(nodesOf(brokers, controllers).addresses(), controllers, Map.of(), fenced, silent));
+    public synchronized Nodes nodes() {
+        return new Nodes(nodesOf(brokers, controllers).addresses(), controllers, Map.of(), fenced, silent);
     }
 
     /** Sets the brokers and voters that Kafka reports as down. */
@@ -116,7 +115,7 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<DrainReport> drainProducerIds(Nodes nodes, long least, Duration within) {
+    public synchronized DrainReport drainProducerIds(Nodes nodes, long least, Duration within) {
         drained.add(least);
         Map<Integer, Undrained> failed = new HashMap<>(undrained);
         failed.keySet().retainAll(nodes.brokers());
@@ -124,14 +123,14 @@ public final class FakeDestination implements DestinationAccess {
         undrained = undrained.entrySet().stream()
                 .filter(entry -> !entry.getValue().slow())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return CompletableFuture.completedFuture(new DrainReport(nodes.brokers(), failed));
+        return new DrainReport(nodes.brokers(), failed);
     }
 
     @Override
-    public synchronized CompletableFuture<Map<UUID, String>> topicNames() {
+    public synchronized Map<UUID, String> topicNames() {
         Map<UUID, String> names = new HashMap<>();
         topics.forEach((name, topic) -> names.put(topic.id(), name));
-        return CompletableFuture.completedFuture(names);
+        return names;
     }
 
     /** Runs an action at the start of each {@link #describe}, on its thread. */
@@ -140,14 +139,14 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Described> describe(Set<String> names) {
+    public synchronized Described describe(Set<String> names) {
         beforeDescribe.run();
         Map<String, Topic> found = new HashMap<>(topics);
         found.keySet().retainAll(names);
         Map<String, String> secret = new HashMap<>(unreadable);
         secret.keySet().retainAll(names);
         found.keySet().removeAll(secret.keySet());
-        return CompletableFuture.completedFuture(new Described(found, secret));
+        return new Described(found, secret);
     }
 
     /** Rejects further requests to describe a topic, whether or not it exists. */
@@ -166,22 +165,21 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<TopicPartition, Long>> uploadedEnds(Set<TopicPartition> partitions) {
+    public synchronized Map<TopicPartition, Long> uploadedEnds(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> found = new HashMap<>(uploaded);
         found.keySet().retainAll(partitions);
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     @Override
-    public synchronized CompletableFuture<Map<TopicPartition, Long>> ends(Set<TopicPartition> partitions) {
+    public synchronized Map<TopicPartition, Long> ends(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> found = new HashMap<>();
         partitions.forEach(partition -> found.put(partition, ends.getOrDefault(partition, 0L)));
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     @Override
-    public synchronized CompletableFuture<Map<TopicPartition, LogFigures>> figures(
-            Map<TopicPartition, Integer> leaders) {
+    public synchronized Map<TopicPartition, LogFigures> figures(Map<TopicPartition, Integer> leaders) {
         Map<TopicPartition, LogFigures> found = new HashMap<>();
         leaders.keySet()
                 .forEach(partition -> found.put(
@@ -191,17 +189,21 @@ public final class FakeDestination implements DestinationAccess {
                                 1_000,
                                 ends.getOrDefault(partition, 0L) - 1,
                                 10 * ends.getOrDefault(partition, 0L))));
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     @Override
-    public synchronized CompletableFuture<Void> createPartitions(String topic, int total) {
-        Topic present = topics.get(topic);
-        if (present == null) {
-            return CompletableFuture.failedFuture(new IllegalStateException("no topic " + topic));
-        }
-        topic(topic, present.id(), total);
-        return CompletableFuture.completedFuture(null);
+    public synchronized Map<String, Throwable> createPartitions(Map<String, Integer> totals) {
+        Map<String, Throwable> failed = new HashMap<>();
+        totals.forEach((topic, total) -> {
+            Topic present = topics.get(topic);
+            if (present == null) {
+                failed.put(topic, new IllegalStateException("no topic " + topic));
+            } else {
+                topic(topic, present.id(), total);
+            }
+        });
+        return failed;
     }
 
     /** Runs after each deletion, as a client that recreates the topic does. If it throws, the topic is not deleted. */
@@ -231,9 +233,8 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas) {
+    public synchronized void prefer(Map<TopicPartition, List<Integer>> replicas) {
         preferred.add(Map.copyOf(replicas));
-        return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -242,7 +243,7 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     private Set<Integer> runningBrokers() {
-        Nodes all = nodes().join();
+        Nodes all = nodes();
         return all.brokers().stream().filter(id -> !all.fenced().contains(id)).collect(Collectors.toSet());
     }
 
@@ -253,10 +254,8 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<TopicPartition, Boolean>> transactional(
-            Set<TopicPartition> partitions, Duration timeout) {
-        return CompletableFuture.completedFuture(
-                partitions.stream().collect(Collectors.toMap(one -> one, one -> transactional.contains(one.topic()))));
+    public synchronized Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout) {
+        return partitions.stream().collect(Collectors.toMap(one -> one, one -> transactional.contains(one.topic())));
     }
 
     public synchronized void defaultReplicas(int factor) {
@@ -264,7 +263,7 @@ public final class FakeDestination implements DestinationAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Integer> defaultReplicationFactor(int broker) {
-        return CompletableFuture.completedFuture(defaultReplicas);
+    public synchronized int defaultReplicationFactor(int broker) {
+        return defaultReplicas;
     }
 }

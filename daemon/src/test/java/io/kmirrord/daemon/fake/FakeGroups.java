@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -140,24 +140,21 @@ public final class FakeGroups implements ClusterGroups {
     }
 
     @Override
-    public synchronized CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions) {
-        return logs(partitions).thenApply(found -> {
-            Map<TopicPartition, Long> ends = new HashMap<>();
-            found.ranges()
-                    .forEach((partition, range) -> ends.put(partition, stable.getOrDefault(partition, range.end())));
-            return new LogStarts(ends, found.failed());
-        });
+    public synchronized LogStarts stableEnds(Set<TopicPartition> partitions) {
+        LogRanges found = logs(partitions);
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        found.ranges().forEach((partition, range) -> ends.put(partition, stable.getOrDefault(partition, range.end())));
+        return new LogStarts(ends, found.failed());
     }
 
     @Override
-    public synchronized CompletableFuture<GroupList> list(GroupScope scope) {
-        return failure == null
-                ? CompletableFuture.completedFuture(new GroupList(kinds, problems, hidden, configurable, joined))
-                : CompletableFuture.failedFuture(failure);
+    public synchronized GroupList list(GroupScope scope) {
+        failIfSet();
+        return new GroupList(kinds, problems, hidden, configurable, joined);
     }
 
     @Override
-    public synchronized CompletableFuture<GroupOffsets> offsets(Set<String> groups) {
+    public synchronized GroupOffsets offsets(Set<String> groups) {
         Map<String, Map<TopicPartition, CommittedOffset>> found = new HashMap<>();
         Map<String, String> unread = new HashMap<>();
         for (String group : groups) {
@@ -170,16 +167,16 @@ public final class FakeGroups implements ClusterGroups {
         }
         Set<String> withheld = new HashSet<>(denied);
         withheld.retainAll(unread.keySet());
-        return CompletableFuture.completedFuture(new GroupOffsets(found, unread, withheld));
+        return new GroupOffsets(found, unread, withheld);
     }
 
     @Override
-    public CompletableFuture<Duration> retention() {
-        return CompletableFuture.completedFuture(RETENTION);
+    public Duration retention() {
+        return RETENTION;
     }
 
     @Override
-    public synchronized CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions) {
+    public synchronized LogStarts logStarts(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         Map<TopicPartition, String> unread = new HashMap<>();
         for (TopicPartition partition : partitions) {
@@ -190,18 +187,18 @@ public final class FakeGroups implements ClusterGroups {
                 starts.put(partition, log.start());
             }
         }
-        return CompletableFuture.completedFuture(new LogStarts(starts, unread));
+        return new LogStarts(starts, unread);
     }
 
     @Override
-    public synchronized CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions, long sinceMs) {
+    public synchronized LogStarts logStarts(Set<TopicPartition> partitions, long sinceMs) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         partitions.forEach(partition -> starts.put(partition, young.getOrDefault(partition, -1L)));
-        return CompletableFuture.completedFuture(new LogStarts(starts, Map.of()));
+        return new LogStarts(starts, Map.of());
     }
 
     @Override
-    public synchronized CompletableFuture<LogRanges> logs(Set<TopicPartition> partitions) {
+    public synchronized LogRanges logs(Set<TopicPartition> partitions) {
         if (!partitions.isEmpty()) {
             rangesAsked++;
         }
@@ -215,7 +212,7 @@ public final class FakeGroups implements ClusterGroups {
                 unread.put(partition, "no leader");
             }
         });
-        return CompletableFuture.completedFuture(new LogRanges(found, unread));
+        return new LogRanges(found, unread);
     }
 
     /** Reports entries of groups.include whose groups may be missing from the list. */
@@ -235,10 +232,10 @@ public final class FakeGroups implements ClusterGroups {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
+    public synchronized Map<String, List<GroupMember>> members(Set<String> groups) {
         Map<String, List<GroupMember>> found = new HashMap<>(assigned);
         found.keySet().retainAll(groups);
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     /** Gives a group a protocol to which group configs apply. */
@@ -257,8 +254,8 @@ public final class FakeGroups implements ClusterGroups {
     }
 
     @Override
-    public synchronized CompletableFuture<Set<String>> topics() {
-        return CompletableFuture.completedFuture(topics);
+    public synchronized Set<String> topics() {
+        return topics;
     }
 
     public synchronized void offsetsLog(OffsetsLog log) {
@@ -266,7 +263,13 @@ public final class FakeGroups implements ClusterGroups {
     }
 
     @Override
-    public synchronized CompletableFuture<OffsetsLog> offsetsLog() {
-        return CompletableFuture.completedFuture(offsetsLog);
+    public synchronized OffsetsLog offsetsLog() {
+        return offsetsLog;
+    }
+
+    private void failIfSet() {
+        if (failure != null) {
+            throw Calls.failure("a request", failure);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.fake;
 
 import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
@@ -10,6 +11,7 @@ import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
+import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;
@@ -118,13 +120,20 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<SourceListing> allTopics(String mirror) {
-        return failure == null ? CompletableFuture.completedFuture(listing()) : CompletableFuture.failedFuture(failure);
+    public synchronized SourceListing allTopics(String mirror) {
+        failIfSet();
+        return listing();
     }
 
     @Override
-    public synchronized CompletableFuture<SourceAdmin> admin(String mirror) {
-        return failure == null ? CompletableFuture.completedFuture(admin) : CompletableFuture.failedFuture(failure);
+    public synchronized SourceAdmin admin(String mirror) {
+        failIfSet();
+        return admin;
+    }
+
+    @Override
+    public synchronized Optional<Grantee> grantee(String mirror) {
+        return failure == null ? Optional.of(admin.grantee()) : Optional.empty();
     }
 
     /** Sets the chain of mirrors through which the source received a topic; none if the topic originates on the source. */
@@ -144,8 +153,9 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
-        return failure == null ? CompletableFuture.completedFuture(opposite) : CompletableFuture.failedFuture(failure);
+    public synchronized List<MirroredTopic> opposite(String mirror) {
+        failIfSet();
+        return opposite;
     }
 
     /** Sets the position that the source reports for its own mirrors of this cluster, for every partition. */
@@ -163,8 +173,8 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public CompletableFuture<Map<String, FormerMirror>> formerMirrors(String mirror, Map<String, UUID> topics) {
-        return CompletableFuture.completedFuture(Map.of());
+    public Map<String, FormerMirror> formerMirrors(String mirror, Map<String, UUID> topics) {
+        return Map.of();
     }
 
     @Override
@@ -174,16 +184,16 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> asked) {
+    public synchronized Map<String, List<Hop>> upstream(String mirror, Map<String, UUID> asked) {
         if (failure != null) {
-            return CompletableFuture.failedFuture(failure);
+            throw Calls.failure("a request", failure);
         }
         if (upstreamFailure != null) {
-            return CompletableFuture.failedFuture(upstreamFailure);
+            throw Calls.failure("a request", upstreamFailure);
         }
         Map<String, List<Hop>> found = new TreeMap<>(upstream);
         found.keySet().retainAll(asked.keySet());
-        return CompletableFuture.completedFuture(found);
+        return found;
     }
 
     public synchronized void brokers(Integer... ids) {
@@ -196,8 +206,8 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Optional<SourceSite>> site(String mirror) {
-        return CompletableFuture.completedFuture(site);
+    public synchronized Optional<SourceSite> site(String mirror) {
+        return site;
     }
 
     /** Sets the topics that it has stopped for a drill. */
@@ -206,8 +216,8 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<Set<UUID>> drilled(String mirror) {
-        return CompletableFuture.completedFuture(drilled);
+    public synchronized Set<UUID> drilled(String mirror) {
+        return drilled;
     }
 
     /** Sets the switchovers that its state topic shows as unfinished. */
@@ -216,14 +226,19 @@ public final class FakeTopics implements SourceAccess {
     }
 
     @Override
-    public synchronized CompletableFuture<List<UnfinishedSwitchover>> switchovers(String mirror) {
-        return failure != null
-                ? CompletableFuture.failedFuture(failure)
-                : CompletableFuture.completedFuture(switchovers);
+    public synchronized List<UnfinishedSwitchover> switchovers(String mirror) {
+        failIfSet();
+        return switchovers;
     }
 
     @Override
-    public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
-        return CompletableFuture.completedFuture(Map.of());
+    public Map<String, String> unconfirmedLimits(String mirror) {
+        return Map.of();
+    }
+
+    private void failIfSet() {
+        if (failure != null) {
+            throw Calls.failure("a request", failure);
+        }
     }
 }

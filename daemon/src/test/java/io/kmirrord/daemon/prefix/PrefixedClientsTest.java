@@ -83,7 +83,7 @@ final class PrefixedClientsTest {
                 .containsExactly("dr.orders NONE", "other UNKNOWN_TOPIC_OR_PARTITION");
         assertThat(client.listOffsets(Map.of(OTHER, OffsetSpec.latest())).join())
                 .isEqualTo(Map.of(OTHER, new ListedOffset(Errors.UNKNOWN_TOPIC_OR_PARTITION, -1)));
-        LogRanges logs = admin.groups().logs(Set.of(LOCAL, OTHER)).join();
+        LogRanges logs = admin.groups().logs(Set.of(LOCAL, OTHER));
         assertThat(logs.ranges()).isEqualTo(Map.of(LOCAL, new LogRange(3, 9)));
         assertThat(logs.failed()).containsOnlyKeys(OTHER);
     }
@@ -108,9 +108,8 @@ final class PrefixedClientsTest {
         }
         sourceAdmin.fake().assign("app", AT_SOURCE);
 
-        assertThat(admin.groups().offsets(Set.of("app")).join().offsets())
-                .isEqualTo(Map.of("app", Map.of(LOCAL, offset)));
-        assertThat(admin.groups().assignments(Set.of("app")).join()).isEqualTo(Map.of("app", Set.of(LOCAL)));
+        assertThat(admin.groups().offsets(Set.of("app")).offsets()).isEqualTo(Map.of("app", Map.of(LOCAL, offset)));
+        assertThat(admin.groups().assignments(Set.of("app"))).isEqualTo(Map.of("app", Set.of(LOCAL)));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.sync.SourceClosedException;
 import io.kmirrord.testkit.fault.ClosedPort;
@@ -38,12 +39,12 @@ final class AdminSourceTest {
                         () -> CompletableFuture.completedFuture(Optional.empty()),
                         timeouts::get)) {
             silent.setSoTimeout(30_000);
-            CompletableFuture<?> stuck = source.clusterId();
+            CompletableFuture<?> stuck = Calls.start(source::clusterId);
             try (Socket forgotten = silent.accept()) {
                 forgotten.setSoTimeout(30_000);
                 assertThat(forgotten.getInputStream().read()).isNotNegative();
                 timeouts.incrementAndGet();
-                CompletableFuture<?> next = source.clusterId();
+                CompletableFuture<?> next = Calls.start(source::clusterId);
 
                 try (Socket fresh = silent.accept()) {
                     assertThat(fresh.getInputStream().read()).isNotNegative();
@@ -66,14 +67,14 @@ final class AdminSourceTest {
                     SourcePolicy.EVERYTHING,
                     () -> CompletableFuture.completedFuture(Optional.empty()),
                     () -> 0);
-            CompletableFuture<?> before = source.clusterId();
+            CompletableFuture<?> before = Calls.start(source::clusterId);
             source.close();
             assertThat(before).failsWithin(20, TimeUnit.SECONDS);
             for (CompletableFuture<?> after : List.of(
-                    source.clusterId(),
-                    source.shareGroups().offsets(Set.of("g")),
-                    source.configs().read(Set.of("t")),
-                    source.acls().acls().read())) {
+                    Calls.start(source::clusterId),
+                    Calls.start(() -> source.shareGroups().offsets(Set.of("g"))),
+                    Calls.start(() -> source.configs().read(Set.of("t"))),
+                    Calls.start(() -> source.acls().acls().read()))) {
                 assertThat(after)
                         .failsWithin(20, TimeUnit.SECONDS)
                         .withThrowableOfType(ExecutionException.class)

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,11 +19,10 @@ final class ProducerChunksTest {
                 .mapToObj(index -> new TopicPartition("orders", index))
                 .toList();
         List<List<TopicPartition>> chunks = new ArrayList<>();
-        ProducerChunks.forEach(partitions, Duration.ofMinutes(1), (chunk, options) -> {
-                    chunks.add(chunk);
-                    return CompletableFuture.completedFuture(chunk.size() * producersEach);
-                })
-                .join();
+        ProducerChunks.forEach(partitions, Duration.ofMinutes(1), (chunk, _) -> {
+            chunks.add(chunk);
+            return chunk.size() * producersEach;
+        });
         assertThat(chunks.stream().flatMap(List::stream)).isEqualTo(partitions);
         assertThat(chunks).hasSize(requests).allMatch(chunk -> chunk.size() <= largest);
     }

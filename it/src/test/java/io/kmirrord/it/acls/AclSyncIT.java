@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.acls.AdminAcls;
@@ -15,6 +16,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
@@ -26,7 +28,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -396,8 +397,7 @@ class AclSyncIT {
 
     private static void assertRefused(AdminAcls acls, AclRefusal.Kind kind) {
         AclBinding acl = read("table-a", "User:app");
-        for (Map<AclBinding, AclRefusal> refused :
-                List.of(acls.add(List.of(acl)).join(), acls.remove(List.of(acl)).join())) {
+        for (Map<AclBinding, AclRefusal> refused : List.of(acls.add(List.of(acl)), acls.remove(List.of(acl)))) {
             assertThat(refused.get(acl)).extracting(AclRefusal::kind).isEqualTo(kind);
         }
     }
@@ -408,8 +408,8 @@ class AclSyncIT {
                 "plain",
                 KafkaCluster.builder().version(Versions.OLD_SOURCES.get(0)).brokers(1));
         try (Admin admin = plain.admin()) {
-            AdminAcls acls = new AdminAcls(() -> CompletableFuture.completedFuture(admin));
-            AclAnswer answer = acls.read().join();
+            AdminAcls acls = new AdminAcls(() -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
+            AclAnswer answer = acls.read();
             assertThat(answer.acls()).isNull();
             assertThat(answer.clusterId())
                     .isEqualTo(admin.describeCluster().clusterId().get());
@@ -425,15 +425,14 @@ class AclSyncIT {
                 AclTable.authorized(KafkaCluster.builder().brokers(1))
                         .property("allow.everyone.if.no.acl.found", "true"));
         try (Admin admin = locked.admin()) {
-            AdminAcls acls = new AdminAcls(() -> CompletableFuture.completedFuture(admin));
-            assertThat(acls.mayAlter().join()).isTrue();
+            AdminAcls acls = new AdminAcls(() -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
+            assertThat(acls.mayAlter()).isTrue();
             // Includes the broker's own permission, because the broker has the same principal.
             assertThat(acls.add(List.of(
-                                    of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.DESCRIBE),
-                                    of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.CLUSTER_ACTION)))
-                            .join())
+                            of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.DESCRIBE),
+                            of(ResourceType.CLUSTER, CLUSTER, ANONYMOUS, AclOperation.CLUSTER_ACTION))))
                     .isEmpty();
-            assertThat(acls.mayAlter().join()).isFalse();
+            assertThat(acls.mayAlter()).isFalse();
             assertRefused(acls, AclRefusal.Kind.DENIED);
         }
     }

@@ -4,15 +4,17 @@ package io.kmirrord.it.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ShareGroups;
 import io.kmirrord.statemachine.brokers.BrokerComparison;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
-import io.kmirrord.statetopic.kafka.AdminBrokers;
+import io.kmirrord.statetopic.cluster.AdminBrokers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -73,27 +74,25 @@ final class BrokerDefaultsIT {
         try (KafkaCluster cluster = CLUSTERS.start("shares", KafkaCluster.builder());
                 Admin admin = cluster.admin();
                 ShareGroups groups = new ShareGroups(cluster)) {
-            ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
+            ClusterBrokers brokers = new AdminBrokers(() -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
             Records.create(cluster, "jobs", 1, 1);
             Records.create(
                     cluster,
                     new NewTopic("dlq.jobs", 1, (short) 1)
                             .configs(Map.of("errors.deadletterqueue.group.enable", "true")));
             groups.set("workers", new TopicPartition("jobs", 0), 0);
-            assertThat(brokers.groups(any -> true).join().byFeature())
+            assertThat(brokers.groups(any -> true).byFeature())
                     .isEqualTo(Map.of(GroupFeature.SHARE, Set.of("workers")));
-            assertThat(brokers.groups(any -> false).join().byFeature()).isEmpty();
+            assertThat(brokers.groups(any -> false).byFeature()).isEmpty();
 
             AlterConfigOp queue = new AlterConfigOp(
                     new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), AlterConfigOp.OpType.SET);
             Answers.future(admin.incrementalAlterConfigs(
-                                    Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(queue)))
-                            .all())
-                    .join();
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(queue)))
+                    .all());
             await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(
-                            () -> assertThat(brokers.groups(any -> true).join().byFeature())
-                                    .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));
+                    .untilAsserted(() -> assertThat(brokers.groups(any -> true).byFeature())
+                            .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));
         }
     }
 
@@ -105,9 +104,9 @@ final class BrokerDefaultsIT {
         try (KafkaCluster cluster = CLUSTERS.start(
                         "kafka-" + version, KafkaCluster.builder().version(version));
                 Admin admin = cluster.admin()) {
-            ClusterBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin));
-            assertThat(brokers.groups(any -> true).join().byFeature()).isEmpty();
-            return new Read(brokers.configs().join(), brokers.features().join());
+            ClusterBrokers brokers = new AdminBrokers(() -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
+            assertThat(brokers.groups(any -> true).byFeature()).isEmpty();
+            return new Read(brokers.configs(), brokers.features());
         }
     }
 }

@@ -5,6 +5,7 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;
 import io.kmirrord.it.fixture.AclTable;
@@ -19,6 +20,7 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
@@ -27,7 +29,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -219,11 +220,12 @@ class ApplicationsIT {
         answer(there.admin()
                 .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(100)))
                 .all());
-        AdminGroups logs =
-                new AdminGroups(GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(here.admin()));
+        AdminGroups logs = new AdminGroups(
+                GroupType.CONSUMER,
+                Role.DAEMON,
+                () -> new Cluster(here.admin(), Duration.ofMinutes(1), Calls::failure));
         assertThat(Poll.until(
-                        SOON,
-                        () -> logs.logStarts(Set.of(partition)).join().starts().equals(Map.of(partition, 100L))))
+                        SOON, () -> logs.logStarts(Set.of(partition)).starts().equals(Map.of(partition, 100L))))
                 .isTrue();
     }
 

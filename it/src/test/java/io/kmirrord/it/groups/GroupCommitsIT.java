@@ -4,6 +4,7 @@ package io.kmirrord.it.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.CommitRefusal;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
@@ -18,6 +19,7 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
@@ -29,12 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -73,8 +73,10 @@ class GroupCommitsIT {
     }
 
     private static ProducerCommits commits(String id) {
-        return CLUSTERS.manage(
-                new ProducerCommits(Map.of("bootstrap.servers", cluster.bootstrapServers()), places.admin(), id));
+        return CLUSTERS.manage(new ProducerCommits(
+                Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                new Cluster(places.admin(), Duration.ofMinutes(1), Calls::failure),
+                id));
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> at(long offset, String... groups) {
@@ -96,41 +98,40 @@ class GroupCommitsIT {
     @DisplayName("Stale group offsets: a fenced producer commits nothing more, whichever daemon fenced it")
     void aFencedHolderCommitsNothing() throws Exception {
         ProducerCommits sleeper = commits("fenced");
-        sleeper.begin().join();
-        assertThat(sleeper.commit(at(10, "g-fenced")).join()).isEmpty();
+        sleeper.begin();
+        assertThat(sleeper.commit(at(10, "g-fenced"))).isEmpty();
         awaitCommitted("g-fenced", 10);
         assertThat(places.of("g-fenced", PARTITION)).isEqualTo(new OffsetAndMetadata(10, Optional.of(0), "note"));
         try (Admin admin = cluster.admin()) {
             admin.fenceProducers(List.of("fenced")).all().get();
         }
         places.commit("g-fenced", PARTITION, 50);
-        assertThatThrownBy(() -> sleeper.commit(at(11, "g-fenced")).join()).isNotNull();
+        assertThatThrownBy(() -> sleeper.commit(at(11, "g-fenced"))).isNotNull();
         assertThat(sleeper.holds()).isFalse();
         assertThat(places.offset("g-fenced", PARTITION)).isEqualTo(50);
-        sleeper.begin().join();
+        sleeper.begin();
         ProducerCommits next = commits("fenced");
-        next.begin().join();
-        assertThatThrownBy(() -> sleeper.commit(at(12, "g-fenced")).join()).isNotNull();
-        assertThat(next.commit(at(13, "g-fenced")).join()).isEmpty();
+        next.begin();
+        assertThatThrownBy(() -> sleeper.commit(at(12, "g-fenced"))).isNotNull();
+        assertThat(next.commit(at(13, "g-fenced"))).isEmpty();
         awaitCommitted("g-fenced", 13);
     }
 
     @Test
     void groupsWithMembersRejectTheCommitAndOthersInTheRoundAcceptIt() {
         ProducerCommits commits = commits("members");
-        commits.begin().join();
+        commits.begin();
         try (KafkaConsumer<byte[], byte[]> classic = places.consumer("g-classic", "auto.offset.reset", "earliest");
                 KafkaConsumer<byte[], byte[]> modern =
                         places.consumer("g-consumer", "auto.offset.reset", "earliest", "group.protocol", "consumer")) {
             join(classic);
             join(modern);
-            Map<String, CommitRefusal> refused =
-                    commits.commit(at(10, "g-classic", "g-consumer", "g-empty")).join();
+            Map<String, CommitRefusal> refused = commits.commit(at(10, "g-classic", "g-consumer", "g-empty"));
             assertThat(refused).containsOnlyKeys("g-classic", "g-consumer");
             assertThat(refused.values()).allMatch(CommitRefusal::hasMembers);
             assertThat(places.all("g-classic")).isEmpty();
             awaitCommitted("g-empty", 10);
-            GroupList listed = groups().list(GroupScope.ALL).join();
+            GroupList listed = groups().list(GroupScope.ALL);
             assertThat(listed.groups())
                     .containsEntry("g-classic", GroupList.Kind.ACTIVE)
                     .containsEntry("g-consumer", GroupList.Kind.ACTIVE)
@@ -138,9 +139,7 @@ class GroupCommitsIT {
         }
         assertThat(Poll.until(
                         SOON,
-                        () -> commits.commit(at(20, "g-classic", "g-consumer"))
-                                .join()
-                                .isEmpty()))
+                        () -> commits.commit(at(20, "g-classic", "g-consumer")).isEmpty()))
                 .isTrue();
         awaitCommitted("g-consumer", 20);
     }
@@ -158,17 +157,17 @@ class GroupCommitsIT {
     @Test
     void offsetsAreCommittedAndReadForMoreGroupsThanFitIntoOneTransaction() {
         ProducerCommits commits = commits("many");
-        commits.begin().join();
+        commits.begin();
         for (int count : List.of(1_000, 10_000)) {
             String[] many = IntStream.range(0, count)
                     .mapToObj(n -> "g-" + count + "-" + n)
                     .toArray(String[]::new);
             long startNanos = System.nanoTime();
-            assertThat(commits.commit(at(7, many)).join()).isEmpty();
+            assertThat(commits.commit(at(7, many))).isEmpty();
             long committedNanos = System.nanoTime();
             Map<TopicPartition, CommittedOffset> expected = Map.of(PARTITION, new CommittedOffset(7, 0, "note"));
             assertThat(Poll.until(SOON, () -> {
-                        GroupOffsets offsets = groups().offsets(Set.of(many)).join();
+                        GroupOffsets offsets = groups().offsets(Set.of(many));
                         return offsets.offsets().size() == count
                                 && offsets.offsets().values().stream().allMatch(expected::equals);
                     }))
@@ -180,7 +179,7 @@ class GroupCommitsIT {
                     Duration.ofNanos(System.nanoTime() - committedNanos).toMillis(),
                     ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         }
-        assertThat(groups().ranges(Set.of(PARTITION)).join()).isEqualTo(Map.of(PARTITION, new LogRange(0, 100)));
+        assertThat(groups().ranges(Set.of(PARTITION))).isEqualTo(Map.of(PARTITION, new LogRange(0, 100)));
     }
 
     @Test
@@ -194,8 +193,8 @@ class GroupCommitsIT {
                 // Longer than offset.metadata.max.bytes, which the source may have set higher.
                 "g-note", Map.of(PARTITION, new OffsetAndMetadata(10, "x".repeat(5_000)), other, sound));
         ProducerCommits commits = commits("unfit");
-        commits.begin().join();
-        Map<String, CommitRefusal> refused = commits.commit(wanted).join();
+        commits.begin();
+        Map<String, CommitRefusal> refused = commits.commit(wanted);
         assertThat(refused).containsOnlyKeys("", "g-note");
         awaitCommitted("g-sound", 10);
         assertThat(Poll.until(SOON, () -> places.offset("g-note", other) == 10)).isTrue();
@@ -212,10 +211,12 @@ class GroupCommitsIT {
         IntStream.range(0, 40)
                 .forEach(n -> offsets.put(new TopicPartition("wide", n), new OffsetAndMetadata(0, "m".repeat(4_000))));
         ProducerCommits commits = commits("wide");
-        commits.begin().join();
-        assertThat(commits.commit(Map.of(longId, offsets)).join().values()).isEmpty();
+        commits.begin();
+        assertThat(commits.commit(Map.of(longId, offsets)).values()).isEmpty();
         assertThat(Poll.until(SOON, () -> offsetCount(longId) == 40)).isTrue();
-        OffsetParts.delete(places.admin(), longId, offsets.keySet(), new DeleteConsumerGroupOffsetsOptions())
+        OffsetParts.delete(new Cluster(places.admin(), Duration.ofMinutes(1), Calls::failure), longId, offsets.keySet())
+                .toCompletionStage()
+                .toCompletableFuture()
                 .join();
         assertThat(offsetCount(longId)).isZero();
 
@@ -233,12 +234,10 @@ class GroupCommitsIT {
                                     .join()))
                     .as("one request is rejected")
                     .isTrue();
-            assertThat(commits.commit(Map.of("g-plain", offsets, "g-wide", offsets))
-                            .join())
+            assertThat(commits.commit(Map.of("g-plain", offsets, "g-wide", offsets)))
                     .isEmpty();
             assertThat(Poll.until(SOON, () -> offsetCount("g-wide") == 40)).isTrue();
-            assertThat(commits.remove(Map.of("g-wide", offsets.keySet())).join())
-                    .isEmpty();
+            assertThat(commits.remove(Map.of("g-wide", offsets.keySet()))).isEmpty();
             assertThat(Poll.until(SOON, () -> offsetCount("g-wide") == 0)).isTrue();
         } finally {
             setBatchLimit(new AlterConfigOp(new ConfigEntry("max.message.bytes", ""), AlterConfigOp.OpType.DELETE));
@@ -246,7 +245,7 @@ class GroupCommitsIT {
     }
 
     private static int offsetCount(String group) {
-        GroupOffsets read = groups().offsets(Set.of(group)).join();
+        GroupOffsets read = groups().offsets(Set.of(group));
         assertThat(read.failed().values()).isEmpty();
         return read.offsets().getOrDefault(group, Map.of()).size();
     }
@@ -261,6 +260,7 @@ class GroupCommitsIT {
 
     private static AdminGroups groups() {
         Admin admin = places.admin();
-        return new AdminGroups(GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(admin));
+        return new AdminGroups(
+                GroupType.CONSUMER, Role.DAEMON, () -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
     }
 }

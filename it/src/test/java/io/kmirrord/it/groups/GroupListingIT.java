@@ -3,6 +3,7 @@ package io.kmirrord.it.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupScope;
@@ -14,13 +15,13 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -121,12 +122,11 @@ class GroupListingIT {
 
     private static GroupList list(Admin admin, String include) {
         return groups(admin, GroupType.CONSUMER)
-                .list(new GroupScope(new GroupSettings(List.of(include), List.of(), 1_000, true)))
-                .join();
+                .list(new GroupScope(new GroupSettings(List.of(include), List.of(), 1_000, true)));
     }
 
     private static AdminGroups groups(Admin admin, GroupType type) {
-        return new AdminGroups(type, Role.DAEMON, () -> CompletableFuture.completedFuture(admin));
+        return new AdminGroups(type, Role.DAEMON, () -> new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
     }
 
     private static AclBinding denied(ResourceType type, String name) {

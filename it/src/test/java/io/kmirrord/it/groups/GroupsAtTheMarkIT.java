@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Places;
@@ -16,6 +17,7 @@ import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.it.fixture.TwoSites;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.DaemonProcess;
@@ -257,17 +259,18 @@ final class GroupsAtTheMarkIT {
                 Map.of("own", Map.of(partition, new OffsetAndMetadata(11)));
         east.commit("own", partition, 12);
         try (ProducerCommits commits = new ProducerCommits(
-                Map.of("bootstrap.servers", sites.cluster("east").bootstrapServers()), east.admin(), "test")) {
-            commits.begin().join();
-            assertThatThrownBy(commits.commitIf(move, groups -> east.offset("own", partition) != 12)::join)
+                Map.of("bootstrap.servers", sites.cluster("east").bootstrapServers()),
+                new Cluster(east.admin(), Duration.ofMinutes(1), Calls::failure),
+                "test")) {
+            commits.begin();
+            assertThatThrownBy(() -> commits.commitIf(move, groups -> east.offset("own", partition) != 12))
                     .hasMessageContaining("cancelled");
             assertThat(committed(east, "own", partition).offset()).isEqualTo(12);
-            commits.begin().join();
+            commits.begin();
             assertThat(commits.commitIf(move, groups -> {
-                                east.commit("own", partition, 13);
-                                return true;
-                            })
-                            .join())
+                        east.commit("own", partition, 13);
+                        return true;
+                    }))
                     .isEmpty();
             assertThat(committed(east, "own", partition).offset()).isEqualTo(13);
         }

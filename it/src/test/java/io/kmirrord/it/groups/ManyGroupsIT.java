@@ -4,6 +4,7 @@ package io.kmirrord.it.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupType;
@@ -14,6 +15,7 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;
 import java.lang.management.ManagementFactory;
@@ -22,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -62,8 +63,10 @@ final class ManyGroupsIT {
         fixture.startTopics(List.of(PARTITION.topic()));
         fixture.awaitMirrored(List.of(PARTITION.topic()));
         commits = CLUSTERS.manage(new ProducerCommits(
-                Map.of("bootstrap.servers", fixture.source().bootstrapServers()), source.admin(), "applications"));
-        commits.begin().join();
+                Map.of("bootstrap.servers", fixture.source().bootstrapServers()),
+                new Cluster(source.admin(), Duration.ofMinutes(1), Calls::failure),
+                "applications"));
+        commits.begin();
     }
 
     @Test
@@ -78,8 +81,7 @@ final class ManyGroupsIT {
     private static void changeAndRun(int count, long offset, String verb, String... options) {
         Set<String> groups = IntStream.range(0, count).mapToObj(n -> "g-" + n).collect(Collectors.toSet());
         Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(PARTITION, new OffsetAndMetadata(offset));
-        assertThat(commits.commit(groups.stream().collect(Collectors.toMap(group -> group, group -> offsets)))
-                        .join())
+        assertThat(commits.commit(groups.stream().collect(Collectors.toMap(group -> group, group -> offsets))))
                 .isEmpty();
         assertThat(Poll.until(SOON, () -> countAt(source, groups, offset) == count))
                 .isTrue();
@@ -103,8 +105,10 @@ final class ManyGroupsIT {
 
     private static long countAt(Places cluster, Set<String> groups, long offset) {
         AdminGroups reader = new AdminGroups(
-                GroupType.CONSUMER, Role.DAEMON, () -> CompletableFuture.completedFuture(cluster.admin()));
-        return reader.offsets(groups).join().offsets().values().stream()
+                GroupType.CONSUMER,
+                Role.DAEMON,
+                () -> new Cluster(cluster.admin(), Duration.ofMinutes(1), Calls::failure));
+        return reader.offsets(groups).offsets().values().stream()
                 .flatMap(offsets -> offsets.values().stream())
                 .mapToLong(CommittedOffset::offset)
                 .filter(committed -> committed == offset)

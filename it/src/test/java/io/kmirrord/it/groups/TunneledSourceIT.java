@@ -157,7 +157,7 @@ final class TunneledSourceIT {
                 SourcePolicy.EVERYTHING,
                 () -> CompletableFuture.completedFuture(Optional.of("cluster-west")),
                 () -> 0)) {
-            assertThatThrownBy(() -> admin.groups().list(GroupScope.ALL).join())
+            assertThatThrownBy(() -> admin.groups().list(GroupScope.ALL))
                     .hasMessageContaining("expected: cluster-west");
         }
     }

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.cli.cluster.KafkaDestinations;
 import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.AdminBrokers;
+import io.kmirrord.statetopic.cluster.AdminBrokers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.ScopedAdmin;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
@@ -19,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -117,11 +118,12 @@ final class HiddenGroupsIT {
         try (ScopedAdmin admin = ScopedAdmin.open(operator);
                 KafkaShareConsumer<String, String> readable = shareMember("queue");
                 KafkaShareConsumer<String, String> hidden = shareMember("hidden-queue")) {
-            AdminBrokers brokers = new AdminBrokers(() -> CompletableFuture.completedFuture(admin.client()));
+            AdminBrokers brokers =
+                    new AdminBrokers(() -> new Cluster(admin.client(), Duration.ofMinutes(1), Calls::failure));
             await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
                 readable.poll(Duration.ofMillis(100));
                 hidden.poll(Duration.ofMillis(100));
-                assertThat(brokers.groups(_ -> true).get().byFeature())
+                assertThat(brokers.groups(_ -> true).byFeature())
                         .containsEntry(GroupFeature.SHARE, Set.of("queue", "hidden-queue"))
                         .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("queue"));
             });

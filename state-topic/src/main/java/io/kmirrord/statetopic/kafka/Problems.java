@@ -103,7 +103,8 @@ public final class Problems {
         return cause instanceof AuthenticationException && text(cause).contains("Too many connects");
     }
 
-    private static boolean isSilence(Throwable cause) {
+    /** Returns whether an error is a timeout, or transient in another way. */
+    public static boolean isSilence(Throwable cause) {
         return cause instanceof RetriableException || cause instanceof java.util.concurrent.TimeoutException;
     }
 

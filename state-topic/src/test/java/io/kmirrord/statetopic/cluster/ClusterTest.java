@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
@@ -56,6 +57,27 @@ final class ClusterTest {
         assertThatThrownBy(() -> cluster.await("listing", new CompletableFuture<>()))
                 .hasCauseInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void anInterruptedThreadSendsNoRequest() {
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(() -> cluster.call("listing", _ -> {
+                    throw new AssertionError("sent");
+                }))
+                .hasCauseInstanceOf(InterruptedException.class);
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void onlyAToleratedErrorGivesAnEmptyResult() {
+        GroupAuthorizationException denied = new GroupAuthorizationException("denied");
+        Function<Cluster, String> read = client -> client.await("listing", CompletableFuture.failedFuture(denied));
+
+        assertThat(cluster.unless(denied::equals, read)).isEmpty();
+        assertThatThrownBy(() -> cluster.unless(_ -> false, read))
+                .hasMessage("listing")
+                .hasCause(denied);
     }
 
     @Test

@@ -18,7 +18,7 @@ import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
@@ -34,10 +34,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DeleteRecordsOptions;
 import org.apache.kafka.clients.admin.DeleteTopicsOptions;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
@@ -102,7 +100,7 @@ public final class Journal {
 
     private final TopicPartition partition;
     private final StateTopicConfig config;
-    private final Admin admin;
+    private final Cluster cluster;
 
     /** Counts as a journal entry, so that a journal that can be read but not written does not hide it. */
     private volatile Optional<Refusal> unstored = Optional.empty();
@@ -117,21 +115,20 @@ public final class Journal {
         void take(long offset, byte[] key, byte[] value);
     }
 
-    /** @param admin of the destination; not closed here */
-    public Journal(String mirror, StateTopicConfig config, Admin admin) {
+    /** @param cluster of the destination; not closed here */
+    public Journal(String mirror, StateTopicConfig config, Cluster cluster) {
         this.partition = new TopicPartition(JournalTopics.TOPIC_PREFIX + mirror, 0);
         this.config = config;
-        this.admin = admin;
+        this.cluster = cluster;
     }
 
     /** Creates the topic unless it exists. */
     void create() {
-        DescribeClusterOptions options =
-                new DescribeClusterOptions().includeFencedBrokers(true).timeoutMs(ADMIN_TIMEOUT_MS);
-        int brokers = await(() -> Answers.future(admin.describeCluster(options).nodes()))
+        int brokers = cluster.within(Duration.ofMillis(ADMIN_TIMEOUT_MS))
+                .registeredBrokers()
                 .size();
         NewTopic topic = new NewTopic(partition.topic(), 1, (short) Math.min(REPLICAS, brokers)).configs(CONFIGS);
-        call("created", admin.createTopics(List.of(topic)).all(), TopicExistsException.class);
+        call("created", cluster.admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
     }
 
     /** Deletes the records below an offset. */
@@ -139,7 +136,8 @@ public final class Journal {
         DeleteRecordsOptions options = new DeleteRecordsOptions().timeoutMs(ADMIN_TIMEOUT_MS);
         call(
                 "trimmed",
-                admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)), options)
+                cluster.admin()
+                        .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)), options)
                         .all(),
                 UnknownTopicOrPartitionException.class);
     }
@@ -154,7 +152,9 @@ public final class Journal {
         try {
             call(
                     "deleted",
-                    admin.deleteTopics(List.of(partition.topic()), options).all(),
+                    cluster.admin()
+                            .deleteTopics(List.of(partition.topic()), options)
+                            .all(),
                     UnknownTopicOrPartitionException.class);
         } catch (NoAnswerException e) {
             if (!(e.reason() instanceof TopicDeletionDisabledException)) {
@@ -166,7 +166,7 @@ public final class Journal {
 
     private void call(String what, KafkaFuture<Void> result, Class<? extends KafkaException> harmless) {
         try {
-            await(() -> Answers.future(result));
+            cluster.await("changing the journal", result);
         } catch (NoAnswerException e) {
             if (!harmless.isInstance(e.reason())) {
                 throw failed(what, e.reason());

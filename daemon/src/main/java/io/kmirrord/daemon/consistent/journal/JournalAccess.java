@@ -40,7 +40,7 @@ public record JournalAccess(String mirror, Authorizer authorizer) {
             GroupScope synced = new GroupScope(scope.settings().groups());
             return missing(
                     scope.settings(),
-                    SourceLogs.response(SourceLogs.committed(admin.groups(), synced))
+                    SourceLogs.response(() -> SourceLogs.committed(admin.groups(), synced))
                             .offsets()
                             .keySet(),
                     source.profile().kafkaClient(),

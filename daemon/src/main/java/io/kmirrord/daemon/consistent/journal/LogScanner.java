@@ -4,6 +4,7 @@ package io.kmirrord.daemon.consistent.journal;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.replication.check.BatchCheck;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.FetchOptions;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
@@ -107,6 +109,11 @@ public final class LogScanner implements AutoCloseable {
                             cluster + " did not respond within " + TIMEOUT.toSeconds() + " s", e.reason())
                     : e;
         }
+    }
+
+    /** As the other overload, for blocking code. */
+    public static <T> T response(String cluster, Supplier<T> calls) {
+        return response(cluster, Calls.start(calls));
     }
 
     /** Looks up offsets. The result fails unless it has all of them. Does not block. */

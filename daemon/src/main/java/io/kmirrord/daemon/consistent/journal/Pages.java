@@ -3,6 +3,7 @@ package io.kmirrord.daemon.consistent.journal;
 
 import io.kmirrord.daemon.consistent.plan.Links;
 import io.kmirrord.daemon.consistent.plan.Round;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.daemon.sync.groups.GroupScope;
@@ -63,7 +64,7 @@ final class Pages {
         this.recording = recording;
         this.destination = destination;
         this.synced = synced;
-        listing = destination.list(synced);
+        listing = Calls.start(() -> destination.list(synced));
         LogScanner.response(Journal.DESTINATION, listing);
     }
 
@@ -140,7 +141,7 @@ final class Pages {
             }
             destinationGroups.addAll(synced.of(listing.join()));
         }
-        listing = destination.list(synced);
+        listing = Calls.start(() -> destination.list(synced));
     }
 
     /** The planner keeps a transaction, or an ordered record, only once the round after it is known. */

@@ -6,6 +6,7 @@ import static io.kmirrord.daemon.consistent.journal.SourceLogs.response;
 import io.kmirrord.daemon.consistent.plan.Outline;
 import io.kmirrord.daemon.consistent.plan.Round;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -172,7 +173,7 @@ final class Recording {
     /** The part of a recording that lasts for one connection. */
     final class Session implements AutoCloseable {
         private final ClusterGroups groups;
-        private final Function<Set<TopicPartition>, CompletableFuture<Map<TopicPartition, Long>>> destinationEnds;
+        private final Function<Set<TopicPartition>, Map<TopicPartition, Long>> destinationEnds;
         private final SourceLogs.Scanners scanners;
         private final LeaderOffsets latest;
         private final LeaderOffsets earliest;
@@ -187,7 +188,7 @@ final class Recording {
                 WireClient client,
                 ClusterMetadata metadata,
                 ClusterGroups groups,
-                Function<Set<TopicPartition>, CompletableFuture<Map<TopicPartition, Long>>> destinationEnds) {
+                Function<Set<TopicPartition>, Map<TopicPartition, Long>> destinationEnds) {
             this.groups = groups;
             this.destinationEnds = destinationEnds;
             scanners = logs.open(client, metadata);
@@ -230,7 +231,8 @@ final class Recording {
         private void takeFloors(Predicate<TopicPartition> aligned) {
             if (nextStable.isDone()) {
                 done(nextStable, "last stable offsets").ifPresent(found -> stable.putAll(found.starts()));
-                nextStable = groups.stableEnds(coverage.led());
+                Set<TopicPartition> led = Set.copyOf(coverage.led());
+                nextStable = Calls.start(() -> groups.stableEnds(led));
             }
             takeReplicated(aligned, true);
         }
@@ -243,9 +245,10 @@ final class Recording {
                         done(nextReplicated, "the destination's end offsets").orElse(Map.of());
                 changed = !replicated.entrySet().containsAll(found.entrySet());
                 replicated.putAll(found);
+                Set<TopicPartition> wanted =
+                        again ? coverage.partitions().stream().filter(aligned).collect(Collectors.toSet()) : Set.of();
                 nextReplicated = again
-                        ? destinationEnds.apply(
-                                coverage.partitions().stream().filter(aligned).collect(Collectors.toSet()))
+                        ? Calls.start(() -> destinationEnds.apply(wanted))
                         : CompletableFuture.completedFuture(Map.of());
             }
             replicated.keySet().removeIf(aligned.negate());
@@ -273,7 +276,7 @@ final class Recording {
         void audit() {
             if (audit.isEmpty()) {
                 logs.offsets.watch();
-                audit = Optional.of(SourceLogs.committed(groups, synced));
+                audit = Optional.of(Calls.start(() -> SourceLogs.committed(groups, synced)));
             }
         }
 

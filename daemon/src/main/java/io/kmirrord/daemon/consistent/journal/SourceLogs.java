@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.CorruptRecordException;
@@ -68,11 +69,11 @@ final class SourceLogs {
                 : response(LogScanner.offsets(SOURCE, client, transactionLogs, OffsetSpec.latest()));
         LogStarts stable = offsetLogs.isEmpty()
                 ? new LogStarts(Map.of(), Map.of())
-                : response(groups.stableEnds(Set.copyOf(offsetLogs)));
+                : response(() -> groups.stableEnds(Set.copyOf(offsetLogs)));
         stable.failed().forEach((partition, why) -> {
             throw new NoAnswerException("the source's " + partition + " cannot be read: " + why);
         });
-        List<Offset> initial = numbered(response(committed(groups, synced)), coverage);
+        List<Offset> initial = numbered(response(() -> committed(groups, synced)), coverage);
         return new SourceLogs(from, stable.starts(), coverage, new OffsetsLog(coverage, synced::means, initial));
     }
 
@@ -112,6 +113,10 @@ final class SourceLogs {
                 follows);
     }
 
+    static <T> T response(Supplier<T> calls) {
+        return LogScanner.response(SOURCE, calls);
+    }
+
     static <T> T response(CompletableFuture<T> response) {
         return LogScanner.response(SOURCE, response);
     }
@@ -131,24 +136,19 @@ final class SourceLogs {
     }
 
     /** Requests the offsets of all synced groups. A group that is missed would lose its offsets if its next transaction is undone. */
-    static CompletableFuture<GroupOffsets> committed(ClusterGroups groups, GroupScope synced) {
-        return groups.list(synced)
-                .thenCompose(list -> {
-                    if (!list.isComplete()) {
-                        throw new NoAnswerException("the source's groups cannot all be listed: "
-                                + (list.problems().isEmpty()
-                                        ? GroupList.remedy(list.hidden())
-                                        : String.join("; ", list.problems())));
-                    }
-                    return groups.offsets(synced.of(list));
-                })
-                .thenApply(committed -> {
-                    committed.failed().forEach((group, why) -> {
-                        throw new NoAnswerException(
-                                "the offsets of group '" + group + "' cannot be read on the source: " + why);
-                    });
-                    return committed;
-                });
+    static GroupOffsets committed(ClusterGroups groups, GroupScope synced) {
+        GroupList list = groups.list(synced);
+        if (!list.isComplete()) {
+            throw new NoAnswerException("the source's groups cannot all be listed: "
+                    + (list.problems().isEmpty()
+                            ? GroupList.remedy(list.hidden())
+                            : String.join("; ", list.problems())));
+        }
+        GroupOffsets committed = groups.offsets(synced.of(list));
+        committed.failed().forEach((group, why) -> {
+            throw new NoAnswerException("the offsets of group '" + group + "' cannot be read on the source: " + why);
+        });
+        return committed;
     }
 
     /** Returns the offsets in the partitions of a recording. */

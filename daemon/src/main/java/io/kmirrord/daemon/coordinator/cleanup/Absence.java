@@ -32,7 +32,7 @@ record Absence(Map<String, Optional<UUID>> destination, Set<String> onBothCluste
         if (names.isEmpty()) {
             return UNKNOWN;
         }
-        DestinationAccess.Described described = Calls.await(() -> local.describe(Set.copyOf(names)));
+        DestinationAccess.Described described = local.describe(Set.copyOf(names));
         names.removeAll(described.unreadable().keySet());
         Map<String, Optional<UUID>> destination = new HashMap<>();
         names.forEach(name -> destination.put(
@@ -41,7 +41,7 @@ record Absence(Map<String, Optional<UUID>> destination, Set<String> onBothCluste
         gone.removeAll(described.topics().keySet());
         if (!gone.isEmpty()) {
             ClusterConfigs configs = source.admin().configs();
-            Map<String, ConfigAnswer> responses = Calls.await(() -> configs.read(Set.copyOf(gone)));
+            Map<String, ConfigAnswer> responses = configs.read(Set.copyOf(gone));
             gone.removeIf(name -> !isMissing(responses.get(name)));
         }
         return new Absence(destination, gone);

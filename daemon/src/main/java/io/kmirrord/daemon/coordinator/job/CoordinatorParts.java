@@ -14,7 +14,6 @@ import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
@@ -60,16 +59,7 @@ public record CoordinatorParts(
     /** Returns the state of one mirror. */
     public MirrorState state(String mirror) {
         // A daemon that has no client of the source cannot have been denied by it.
-        return new MirrorState(
-                topic,
-                writer,
-                mirror,
-                nodeId,
-                nowMs,
-                () -> source.admin(mirror)
-                        .thenApply(admin -> Optional.of(admin.grantee()))
-                        .exceptionally(unconnected -> Optional.empty())
-                        .getNow(Optional.empty()));
+        return new MirrorState(topic, writer, mirror, nodeId, nowMs, () -> source.grantee(mirror));
     }
 
     /**

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.job;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -12,60 +12,60 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 
-/** Requests of coordinators to the destination cluster. Thread-safe; does not block. */
+/** Requests of coordinators to the destination cluster. Thread-safe; blocks. */
 public interface DestinationAccess {
 
     /** Requests the registered nodes, including those that are down. */
-    CompletableFuture<Nodes> nodes();
+    Nodes nodes();
 
     /** Describes topics. A topic that does not exist is omitted from the result. */
-    CompletableFuture<Described> describe(Set<String> names);
+    Described describe(Set<String> names);
 
     /** Like {@link #describe}, but omits topics that cannot be described. */
-    default CompletableFuture<Map<String, Topic>> topics(Set<String> names) {
-        return describe(names).thenApply(Described::topics);
+    default Map<String, Topic> topics(Set<String> names) {
+        return describe(names).topics();
     }
 
     /** Requests the ids of topics. A topic that does not exist or cannot be described is omitted from the result. */
-    default CompletableFuture<Map<String, UUID>> topicIds(Set<String> names) {
-        return topics(names).thenApply(found -> {
-            Map<String, UUID> ids = new HashMap<>();
-            found.forEach((name, topic) -> ids.put(name, topic.id()));
-            return ids;
-        });
+    default Map<String, UUID> topicIds(Set<String> names) {
+        Map<String, UUID> ids = new HashMap<>();
+        topics(names).forEach((name, topic) -> ids.put(name, topic.id()));
+        return ids;
     }
 
     /** Requests the names of all topics that our principal may describe, by id. */
-    CompletableFuture<Map<UUID, String>> topicNames();
+    Map<UUID, String> topicNames();
 
     /** Requests {@code default.replication.factor} of a running broker. */
-    CompletableFuture<Integer> defaultReplicationFactor(int broker);
+    int defaultReplicationFactor(int broker);
 
     /** Returns the reader of the brokers' configs and features. */
     ClusterBrokers brokers();
 
     /** Requests the configs of topics from every running broker that has a replica. A topic that does not exist is omitted. */
-    CompletableFuture<Map<String, ReplicaViews>> replicaConfigs(Set<String> names);
+    Map<String, ReplicaViews> replicaConfigs(Set<String> names);
 
     /**
      * Requests whether partitions have a transactional producer that has not expired. One that does not respond is left out, and a missing
      * permission fails the request.
      */
-    CompletableFuture<Map<TopicPartition, Boolean>> transactional(Set<TopicPartition> partitions, Duration timeout);
+    Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout);
 
-    CompletableFuture<Void> createPartitions(String topic, int total);
+    /** Raises partition counts, by topic. Returns the errors of the topics for which that failed. */
+    Map<String, Throwable> createPartitions(Map<String, Integer> totals);
 
-    CompletableFuture<Void> deleteTopic(UUID id);
+    /** Does not block, so that a successor can be created as soon as the name is free. */
+    Future<Void> deleteTopic(UUID id);
 
     /**
      * Reorders the replicas of partitions, and requests the election of the new preferred leader. No replica is added or removed, and a
      * reassignment in progress continues.
      */
-    CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> replicas);
+    void prefer(Map<TopicPartition, List<Integer>> replicas);
 
     /**
      * Drains producer ids from every registered broker until each returns one that is high enough. Idempotent.
@@ -74,20 +74,20 @@ public interface DestinationAccess {
      * @param least 1 or more
      * @param within the timeout for brokers that have not reached that id
      */
-    CompletableFuture<DrainReport> drainProducerIds(Nodes nodes, long least, Duration within);
+    DrainReport drainProducerIds(Nodes nodes, long least, Duration within);
 
     /** Requests log end offsets. A partition that does not respond is omitted from the result. */
-    CompletableFuture<Map<TopicPartition, Long>> ends(Set<TopicPartition> partitions);
+    Map<TopicPartition, Long> ends(Set<TopicPartition> partitions);
 
     /** Requests the offsets after the last records in tiered storage; a partition without any is omitted from the result. */
-    CompletableFuture<Map<TopicPartition, Long>> uploadedEnds(Set<TopicPartition> partitions);
+    Map<TopicPartition, Long> uploadedEnds(Set<TopicPartition> partitions);
 
     /**
      * Requests log statistics. A partition that does not respond is omitted from the result.
      *
      * @param leaders node by partition
      */
-    CompletableFuture<Map<TopicPartition, LogFigures>> figures(Map<TopicPartition, Integer> leaders);
+    Map<TopicPartition, LogFigures> figures(Map<TopicPartition, Integer> leaders);
 
     /**
      * Statistics of a log.

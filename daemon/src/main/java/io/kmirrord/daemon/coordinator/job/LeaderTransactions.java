@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.statetopic.cluster.Cluster;
+import org.apache.kafka.common.Node;
+import java.util.Collection;
+import io.kmirrord.statetopic.kafka.Problems;
+import io.kmirrord.statetopic.kafka.Deadline;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.bridge.wire.TransactionQuery;
 import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.statetopic.kafka.Answers;
@@ -19,43 +25,27 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Queries the leaders for which mirror partitions have a transactional producer. DescribeProducers returns every idempotent producer too,
- * so it serves only the partitions that no bridge reports. Thread-safe; does not block.
+ * so it serves only the partitions that no bridge reports. Thread-safe; blocks.
+ *
+ * @param client the settings of {@code cluster}, which cannot send this request to a chosen broker
  */
-public final class LeaderTransactions {
-    private final Admin admin;
-    private final LeaderQuery query;
-
-    /** @param client the settings of {@code admin}, which cannot send this request to a chosen broker */
-    public LeaderTransactions(Admin admin, Map<String, Object> client) {
-        this.admin = admin;
-        query = new LeaderQuery(client, TransactionQuery.RESOURCE);
-    }
-
-    /** See {@link AdminTransactions#partitions}. */
-    CompletableFuture<Map<TopicPartition, Boolean>> find(Set<TopicPartition> partitions, Duration timeout) {
-        if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(Map.of());
-        }
-        long endNs = System.nanoTime() + timeout.toNanos();
-        Supplier<Duration> left = () -> Duration.ofNanos(Math.max(0, endNs - System.nanoTime()));
-        return Answers.future(admin.describeCluster().nodes())
-                .completeOnTimeout(List.of(), timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .thenApplyAsync(
-                        brokers -> query.send(brokers, partitions, left.get()),
-                        task -> Threads.start("kmirrord-transactions", task))
-                .thenCompose(found -> withTheRest(found, partitions, left.get()));
-    }
-
-    private CompletableFuture<Map<TopicPartition, Boolean>> withTheRest(
-            Map<TopicPartition, Boolean> found, Set<TopicPartition> partitions, Duration left) {
-        Set<TopicPartition> rest = new HashSet<>(partitions);
-        rest.removeAll(found.keySet());
-        if (rest.isEmpty() || left.toMillis() <= 0) {
-            return CompletableFuture.completedFuture(found);
-        }
-        return AdminTransactions.partitions(admin, rest, left).thenApply(listed -> {
-            found.putAll(listed);
-            return found;
-        });
-    }
+record LeaderTransactions(Cluster cluster, Map<String, Object> client) {
+/** See {@link AdminTransactions#partitions}. */
+Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, Duration timeout) {
+if (partitions.isEmpty()) {
+ return Map.of();
+}
+Deadline deadline = Deadline.in(timeout);
+Collection<Node> brokers = cluster.within(timeout).unless(Problems::isSilence, Cluster::brokers).orElse(List.of());
+LeaderQuery query = new LeaderQuery(client, TransactionQuery.RESOURCE);
+// Kafka's network client ignores an interrupt, so it gets a thread of its own.
+Map<TopicPartition, Boolean> found = Calls.await(() -> Calls.start(() -> query.send(brokers, partitions, deadline.left())));
+Set<TopicPartition> rest = new HashSet<>(partitions);
+rest.removeAll(found.keySet());
+Duration left = deadline.left();
+if (!rest.isEmpty() && left.toMillis() > 0) {
+ found.putAll(AdminTransactions.partitions(cluster.within(left), rest));
+}
+return found;
+}
 }

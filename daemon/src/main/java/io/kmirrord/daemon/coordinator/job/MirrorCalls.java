@@ -73,7 +73,7 @@ public record MirrorCalls(
 
     /** Requests the destination's nodes, and the problems of its controllers' storage bridges. */
     public DestinationAccess.Nodes nodes() {
-        DestinationAccess.Nodes nodes = await(parts.destination()::nodes);
+        DestinationAccess.Nodes nodes = parts.destination().nodes();
         Set<Integer> controllers = downNodes().toCheck(nodes).controllers();
         Map<Integer, String> unguarded = await(() -> parts.controller().check(controllers));
         return new DestinationAccess.Nodes(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -68,7 +69,7 @@ public final class NameConflicts {
             return source;
         }
         Map<UUID, String> existing =
-                await("cannot list the destination's topics", calls.parts().destination()::topicNames);
+                Calls.explained("cannot list the destination's topics", calls.parts().destination()::topicNames);
         Map<String, String> unfollowed = unfollowed(calls, facts, candidates, existing);
         return without(source, candidates, TopicNames.of(facts.definition().config()), existing, unfollowed);
     }
@@ -85,7 +86,7 @@ public final class NameConflicts {
             return unfollowed;
         }
         DestinationAccess.Described here =
-                await(() -> calls.parts().destination().describe(names));
+                calls.parts().destination().describe(names);
         here.topics()
                 .keySet()
                 .forEach(name -> unfollowed.put(
@@ -101,7 +102,7 @@ public final class NameConflicts {
             List<RecordValue.Heartbeat> bridges =
                     new ArrayList<>(await(() -> calls.parts().topic().read(StateView::heartbeats))
                             .values());
-            await(() -> calls.parts().source().site(calls.mirror()))
+            calls.parts().source().site(calls.mirror())
                     .ifPresent(site -> bridges.addAll(site.heartbeats().values()));
             bridges.stream()
                     .filter(one -> Releases.isRecent(one, calls.nowMs()))

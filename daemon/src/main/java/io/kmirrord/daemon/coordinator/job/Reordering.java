@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.statetopic.kafka.Answers;
-import java.util.ArrayList;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Results;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.admin.Admin;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.AlterPartitionReassignmentsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
@@ -19,27 +17,28 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
-/** Changes the preferred leaders of partitions, and lets a reassignment in progress continue. Thread-safe; does not block. */
-record Reordering(Admin admin) {
+/** Changes the preferred leaders of partitions, and lets a reassignment in progress continue. Thread-safe; blocks. */
+record Reordering(Cluster cluster) {
     /** Implements {@link DestinationAccess#prefer}. */
-    CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> orders) {
-        return reassignments(orders.keySet()).thenCompose(running -> {
-            Map<TopicPartition, List<Integer>> idle = new HashMap<>();
-            Map<TopicPartition, List<Integer>> moving = new HashMap<>();
-            orders.forEach((partition, order) -> {
-                PartitionReassignment reassignment = running.get(partition);
-                if (reassignment == null) {
-                    idle.put(partition, order);
-                } else {
-                    target(order, reassignment).ifPresent(target -> moving.put(partition, target));
-                }
-            });
-            CompletableFuture<Void> moved = order(moving, true);
-            return CompletableFuture.allOf(
-                    order(idle, false),
-                    moved,
-                    moved.handle((done, problem) -> true).thenCompose(ended -> cancelReadditions(running)));
+    void prefer(Map<TopicPartition, List<Integer>> orders) {
+        Map<TopicPartition, PartitionReassignment> running = reassignments(orders.keySet());
+        Map<TopicPartition, List<Integer>> idle = new HashMap<>();
+        Map<TopicPartition, List<Integer>> moving = new HashMap<>();
+        orders.forEach((partition, order) -> {
+            PartitionReassignment reassignment = running.get(partition);
+            if (reassignment == null) {
+                idle.put(partition, order);
+            } else {
+                target(order, reassignment).ifPresent(target -> moving.put(partition, target));
+            }
         });
+        Future<?> reordered = Calls.start(() -> order(idle, false));
+        try {
+            order(moving, true);
+        } finally {
+            cancelReadditions(running);
+        }
+        Calls.await(() -> reordered);
     }
 
     /**
@@ -57,51 +56,56 @@ record Reordering(Admin admin) {
     }
 
     /** Kafka has no conditional reassignment: if one completed just before our request, the request adds the removed replicas again. */
-    private CompletableFuture<Void> cancelReadditions(Map<TopicPartition, PartitionReassignment> before) {
-        return reassignments(before.keySet()).thenCompose(after -> {
-            Map<TopicPartition, Optional<NewPartitionReassignment>> cancelled = new HashMap<>();
-            before.forEach((partition, earlier) -> {
-                PartitionReassignment later = after.get(partition);
-                if (later != null
-                        && later.removingReplicas().isEmpty()
-                        && later.addingReplicas().equals(earlier.removingReplicas())) {
-                    cancelled.put(partition, Optional.empty());
-                }
-            });
-            return Answers.future(admin.alterPartitionReassignments(cancelled).all());
+    private void cancelReadditions(Map<TopicPartition, PartitionReassignment> before) {
+        Map<TopicPartition, PartitionReassignment> after = reassignments(before.keySet());
+        Map<TopicPartition, Optional<NewPartitionReassignment>> cancelled = new HashMap<>();
+        before.forEach((partition, earlier) -> {
+            PartitionReassignment later = after.get(partition);
+            if (later != null
+                    && later.removingReplicas().isEmpty()
+                    && later.addingReplicas().equals(earlier.removingReplicas())) {
+                cancelled.put(partition, Optional.empty());
+            }
         });
+        cluster.call(
+                "cancelling reassignments",
+                admin -> admin.alterPartitionReassignments(cancelled).all());
     }
 
-    private CompletableFuture<Map<TopicPartition, PartitionReassignment>> reassignments(
-            Set<TopicPartition> partitions) {
+    private Map<TopicPartition, PartitionReassignment> reassignments(Set<TopicPartition> partitions) {
         return partitions.isEmpty()
-                ? CompletableFuture.completedFuture(Map.of())
-                : Answers.future(admin.listPartitionReassignments(partitions).reassignments());
+                ? Map.of()
+                : cluster.call(
+                        "listing reassignments",
+                        admin -> admin.listPartitionReassignments(partitions).reassignments());
     }
 
     /** A rejected reordering, for example of a topic that was just deleted, does not prevent the elections of other partitions. */
-    private CompletableFuture<Void> order(Map<TopicPartition, List<Integer>> replicas, boolean reassigning) {
+    private Results<TopicPartition, Void> order(Map<TopicPartition, List<Integer>> replicas, boolean reassigning) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> orders = new HashMap<>();
         replicas.forEach((partition, order) -> orders.put(partition, Optional.of(new NewPartitionReassignment(order))));
-        Set<TopicPartition> ordered = ConcurrentHashMap.newKeySet();
-        List<CompletableFuture<?>> answers = new ArrayList<>();
-        admin.alterPartitionReassignments(
-                        orders, new AlterPartitionReassignmentsOptions().allowReplicationFactorChange(reassigning))
-                .values()
-                .forEach((partition, answer) ->
-                        answers.add(Answers.future(answer).thenRun(() -> ordered.add(partition))));
-        CompletableFuture<Void> all = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new));
-        return all.handle((done, problem) -> Set.copyOf(ordered))
-                .thenCompose(some -> some.isEmpty() ? all : elect(some).thenCompose(elected -> all));
+        String what = "reordering replicas";
+        AlterPartitionReassignmentsOptions options =
+                new AlterPartitionReassignmentsOptions().allowReplicationFactorChange(reassigning);
+        Results<TopicPartition, Void> ordered = cluster.each(
+                what,
+                cluster.admin().alterPartitionReassignments(orders, options).values());
+        if (!ordered.found().isEmpty()) {
+            elect(ordered.found().keySet());
+        }
+        return cluster.require(what, ordered, _ -> true);
     }
 
-    private CompletableFuture<Void> elect(Set<TopicPartition> partitions) {
-        return Answers.future(
-                        admin.electLeaders(ElectionType.PREFERRED, partitions).partitions())
-                .thenAccept(outcomes -> outcomes.forEach((partition, problem) -> {
-                    if (problem.isPresent() && !(problem.get() instanceof ElectionNotNeededException)) {
-                        throw new CompletionException(problem.get());
-                    }
-                }));
+    private void elect(Set<TopicPartition> partitions) {
+        String what = "electing leaders";
+        for (Optional<Throwable> problem : cluster.call(
+                        what,
+                        admin -> admin.electLeaders(ElectionType.PREFERRED, partitions)
+                                .partitions())
+                .values()) {
+            if (problem.isPresent() && !(problem.get() instanceof ElectionNotNeededException)) {
+                throw Calls.failure(what, problem.get());
+            }
+        }
     }
 }

@@ -6,16 +6,13 @@ import io.kmirrord.daemon.sync.configs.ReplicaViews;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.sync.groups.Brokers;
 import io.kmirrord.daemon.sync.groups.NetworkBrokers;
-import io.kmirrord.statetopic.kafka.Answers;
-import io.kmirrord.statetopic.kafka.Threads;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -29,28 +26,22 @@ import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /**
- * Reads the configs of topics from every running broker that has a replica. Thread-safe; does not block.
+ * Reads the configs of topics from every running broker that has a replica. Thread-safe; blocks.
  *
- * @param client the settings of {@code admin}, which cannot send this request to a chosen broker
+ * @param client the settings of the Admin client, which cannot send this request to a chosen broker
  * @param plainTopic see {@link DestinationConfigs}
  */
-public record ReplicaConfigs(Admin admin, Map<String, Object> client, String plainTopic) {
+record ReplicaConfigs(Map<String, Object> client, String plainTopic) {
     private static final int TOPICS_PER_REQUEST = 200;
     private static final byte OWN = DescribeConfigsResponse.ConfigSource.TOPIC_CONFIG.id();
 
     /** Returns an entry for each topic. */
-    CompletableFuture<Map<String, ReplicaViews>> read(Collection<DestinationAccess.Topic> topics) {
-        return Answers.future(admin.describeCluster().nodes())
-                .thenApplyAsync(running -> read(topics, running), task -> Threads.start("kmirrord-configs", task));
-    }
+    Map<String, ReplicaViews> read(Collection<DestinationAccess.Topic> topics, Collection<Node> running) {
 
-    private Map<String, ReplicaViews> read(Collection<DestinationAccess.Topic> topics, Collection<Node> running) {
-        List<DestinationAccess.Topic> all = List.copyOf(topics);
         List<Node> responding = new ArrayList<>(running);
         Map<String, ReplicaViews> found = new HashMap<>();
         try (Brokers brokers = new NetworkBrokers(client, "kmirrord-configs", running)) {
-            for (int from = 0; from < all.size(); from += TOPICS_PER_REQUEST) {
-                List<DestinationAccess.Topic> part = all.subList(from, Math.min(all.size(), from + TOPICS_PER_REQUEST));
+            for (List<DestinationAccess.Topic> part : Cluster.parts(topics, TOPICS_PER_REQUEST)) {
                 Map<String, Map<Integer, TopicConfigs>> read = exchange(brokers, responding, part);
                 for (DestinationAccess.Topic topic : part) {
                     Map<Integer, TopicConfigs> views = read.getOrDefault(topic.name(), Map.of());

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +30,27 @@ public final class SourceCalls {
 
     private final SourceAccess sources;
     private final MirrorState state;
+    private final Supplier<SourceListing> listing;
+    private final Supplier<SourceAdmin> client;
     private volatile @Nullable Silence silence;
     private long requestedNs = System.nanoTime();
 
     private record Silence(NoAnswerException problem, long sinceNs) {}
 
     public SourceCalls(SourceAccess sources, MirrorState state) {
+        this(sources, state, () -> sources.allTopics(state.mirror()), () -> sources.admin(state.mirror()));
+    }
+
+    /** For a caller that has its own connection to the source. */
+    public SourceCalls(
+            SourceAccess sources, MirrorState state, Supplier<SourceListing> listing, Supplier<SourceAdmin> client) {
+        this.listing = listing;
+        this.client = client;
         this.sources = sources;
         this.state = state;
     }
 
-    private <T> T ask(String problem, Supplier<CompletableFuture<T>> question) {
+    private <T> T ask(Supplier<T> question) {
         long sentNs = System.nanoTime();
         Silence last = silence;
         if (last != null && sentNs - last.sinceNs() < AGAIN.toNanos()) {
@@ -49,7 +58,7 @@ public final class SourceCalls {
                     String.valueOf(last.problem().getMessage()), last.problem().reason());
         }
         try {
-            return await(problem, question);
+            return question.get();
         } catch (NoAnswerException e) {
             unanswered(e, sentNs);
             throw e;
@@ -73,7 +82,7 @@ public final class SourceCalls {
 
     /** Lists all topics that the mirror's principal may describe. */
     public SourceListing allTopics() {
-        return ask("", () -> sources.allTopics(state.mirror()));
+        return ask(listing);
     }
 
     /**
@@ -81,21 +90,21 @@ public final class SourceCalls {
      * slow if a partition of the source's state topic has no leader, which does not imply that other requests would be.
      */
     public Map<String, List<Hop>> upstream(Map<String, UUID> topics) {
-        return await(() -> sources.upstream(state.mirror(), topics));
+        return sources.upstream(state.mirror(), topics);
     }
 
     /** Reads which of the topics the source has mirrored from this cluster. Can take as long as {@link #upstream}. */
     public Map<String, FormerMirror> formerMirrors(Map<String, UUID> topics) {
-        return await(() -> sources.formerMirrors(state.mirror(), topics));
+        return sources.formerMirrors(state.mirror(), topics);
     }
 
     public String clusterId(SourceAdmin admin) {
-        return ask("the source is not responding", admin::clusterId);
+        return ask(() -> Calls.explained("the source is not responding", admin::clusterId));
     }
 
     /** Returns the source's admin interface without verifying the cluster id. */
     public SourceAdmin anyAdmin() {
-        return await(() -> sources.admin(state.mirror()));
+        return client.get();
     }
 
     /**

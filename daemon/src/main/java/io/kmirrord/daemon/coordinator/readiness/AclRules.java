@@ -112,9 +112,7 @@ record AclRules(Reads reads) {
     private WriteScope destinationTopics() {
         Set<String> listed =
                 reads.destination(Reads.Permission.TOPICS, parts -> parts.acls().topics());
-        Set<String> mirrored = reads.destination(
-                Reads.Permission.TOPICS,
-                parts -> parts.topic().read(view -> WriteScope.mirroredTopics(view, reads.calls.mirror())));
+        Set<String> mirrored = reads.state(view -> WriteScope.mirroredTopics(view, reads.calls.mirror()));
         return WriteScope.of(
                 mirrored,
                 listed,

@@ -12,7 +12,7 @@ import io.kmirrord.statemachine.brokers.BrokerDifference;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statemachine.settings.Precaution;
-import io.kmirrord.statetopic.kafka.ClusterBrokers;
+import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;

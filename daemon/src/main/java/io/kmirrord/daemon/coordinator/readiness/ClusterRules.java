@@ -121,11 +121,8 @@ record ClusterRules(Reads reads) {
     }
 
     ReadinessItem drill() {
-        boolean drilled = reads.destination(
-                Reads.Permission.TOPICS,
-                parts -> parts.topic()
-                        .read(view -> Drills.last(view.operations(reads.calls.mirror()))
-                                .isPresent()));
+        boolean drilled = reads.state(
+                view -> Drills.last(view.operations(reads.calls.mirror())).isPresent());
         return ReadinessItem.of(drilled ? Risk.NONE : Risk.NO_DRILL);
     }
 }

@@ -47,8 +47,7 @@ record ForgottenTopics(Reads reads) {
                 .collect(Collectors.toSet());
         Map<String, Set<TopicPartition>> assigned =
                 reads.source(Reads.Permission.GROUPS, admin -> admin.groups().assignments(active));
-        Predicate<String> covered = reads.destination(
-                Reads.Permission.TOPICS, parts -> parts.topic().read(this::covered));
+        Predicate<String> covered = reads.state(this::covered);
         Set<String> topics = new HashSet<>();
         Set<String> readers = new HashSet<>();
         for (String group : synced) {

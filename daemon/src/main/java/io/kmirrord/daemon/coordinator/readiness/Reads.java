@@ -30,6 +30,7 @@ import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;
@@ -38,8 +39,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
@@ -159,18 +158,24 @@ final class Reads {
         return connected().metadata();
     }
 
-    <T> T source(Permission permission, Function<SourceAdmin, CompletableFuture<T>> request) {
+    <T> T source(Permission permission, Function<SourceAdmin, T> request) {
         SourceAdmin admin = sourceAdmin();
         return read(Place.SOURCE, permission, () -> request.apply(admin));
     }
 
-    <T> T destination(Permission permission, Function<CoordinatorParts, CompletableFuture<T>> request) {
+    <T> T destination(Permission permission, Function<CoordinatorParts, T> request) {
         return read(Place.DESTINATION, permission, () -> request.apply(calls.parts()));
     }
 
-    private <T> T read(Place place, Permission permission, Supplier<CompletableFuture<T>> request) {
+    /** Queries the view of the destination's state topic. */
+    <T> T state(Function<StateView, T> query) {
+        return destination(
+                Permission.TOPICS, parts -> Calls.await(() -> parts.topic().read(query)));
+    }
+
+    private <T> T read(Place place, Permission permission, Supplier<T> request) {
         try {
-            return Calls.await(() -> request.get().copy().orTimeout(left().toNanos(), TimeUnit.NANOSECONDS));
+            return Calls.within(left(), request);
         } catch (NoAnswerException e) {
             if (e.reason() instanceof AuthorizationException) {
                 throw denied(place, permission);

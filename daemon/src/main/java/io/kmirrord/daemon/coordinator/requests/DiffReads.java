@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
@@ -45,7 +43,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -122,7 +119,7 @@ record DiffReads(
     private Part topics() {
         Set<String> names = new TreeSet<>(source.keySet());
         names.addAll(facts.mirrored(meant));
-        return Reading.of(() -> await(() -> calls.parts().destination().topics(names)), limit)
+        return Reading.of(() -> calls.parts().destination().topics(names), limit)
                 .compared(Subject.TOPICS, Side.DESTINATION, this::topics);
     }
 
@@ -150,10 +147,9 @@ record DiffReads(
         names.retainAll(source.keySet());
         return Reading.compare(
                 Subject.CONFIGS,
-                there(source -> await(() -> source.configs().read(names))),
-                Reading.of(() -> await(() -> calls.parts().configs().read(names)), limit),
-                (there, here) -> Reading.of(
-                                () -> await(() -> calls.parts().destination().replicaConfigs(names)), limit)
+                there(source -> source.configs().read(names)),
+                Reading.of(() -> calls.parts().configs().read(names), limit),
+                (there, here) -> Reading.of(() -> calls.parts().destination().replicaConfigs(names), limit)
                         .compared(
                                 Subject.CONFIGS,
                                 Side.DESTINATION,
@@ -284,13 +280,11 @@ record DiffReads(
     }
 
     private <T> Part accounts(
-            Subject subject,
-            Function<ClusterAccounts, CompletableFuture<T>> question,
-            BiFunction<T, T, List<Difference>> comparison) {
+            Subject subject, Function<ClusterAccounts, T> question, BiFunction<T, T, List<Difference>> comparison) {
         return Reading.compare(
                 subject,
-                there(source -> await(() -> question.apply(source.accounts()))),
-                Reading.of(() -> await(() -> question.apply(calls.parts().accounts())), limit),
+                there(source -> question.apply(source.accounts())),
+                Reading.of(() -> question.apply(calls.parts().accounts()), limit),
                 (there, here) -> Part.of(comparison.apply(there, here)));
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
@@ -208,8 +206,7 @@ final class GroupsLeft {
         if (local.isEmpty()) {
             return theirs;
         }
-        GroupReading ours = new GroupReading(
-                await(() -> destination.list(scope)), await(() -> destination.offsets(local.keySet())));
+        GroupReading ours = new GroupReading(destination.list(scope), destination.offsets(local.keySet()));
         Map<String, Map<TopicPartition, CommittedOffset>> others =
                 new HashMap<>(theirs.offsets().offsets());
         local.forEach((group, topics) -> {
@@ -272,8 +269,8 @@ final class GroupsLeft {
         if (groups.isEmpty()) {
             return;
         }
-        GroupList local = await(() -> destination.list(scope));
-        GroupOffsets ours = await(() -> destination.offsets(groups));
+        GroupList local = destination.list(scope);
+        GroupOffsets ours = destination.offsets(groups);
         Map<String, String> ahead = new TreeMap<>();
         for (String group : groups) {
             String why = ours.failed().get(group);
@@ -290,7 +287,7 @@ final class GroupsLeft {
         }
         if (isSwitching() && !ahead.isEmpty()) {
             // The sync ran after the read, so it may just have synced later commits.
-            GroupOffsets later = await(() -> sourceGroups.offsets(Set.copyOf(ahead.keySet())));
+            GroupOffsets later = sourceGroups.offsets(Set.copyOf(ahead.keySet()));
             ahead.keySet()
                     .removeIf(group -> later.offsets().containsKey(group)
                             && !isAhead(

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
@@ -123,7 +121,7 @@ public final class Promotion extends RepeatedCheck.Check {
     private Map<TopicPartition, List<String>> producers(Set<TopicPartition> written) {
         try {
             SourceAdmin source = calls.source().admin();
-            return await(() -> source.producers(written, calls.nowMs() - LATELY.toMillis()));
+            return source.producers(written, calls.nowMs() - LATELY.toMillis());
         } catch (NoAnswerException e) {
             return Map.of();
         }

@@ -10,6 +10,7 @@ import io.kmirrord.daemon.coordinator.job.NameConflicts;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.diff.Reading;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -82,7 +83,7 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
         }
         SurveyedTopics.Offsets offsets = ofSource(() -> sourceOffsets(topics.readable()), endNs);
         Map<String, UUID> mirrored = topics.mirrored();
-        DestinationAccess.Described described = await(
+        DestinationAccess.Described described = Calls.explained(
                 "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(mirrored.keySet()));
         return new Surveyed(
@@ -134,9 +135,8 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
     /** The last stable offset is read first: if it equals the later high watermark, no transaction was open. */
     private SurveyedTopics.Offsets sourceOffsets(Set<TopicPartition> partitions) {
         ClusterGroups source = calls.source().admin().groups();
-        LogStarts stable = await(() -> source.stableEnds(partitions));
-        return new SurveyedTopics.Offsets(
-                stable, await(() -> source.logs(stable.starts().keySet())));
+        LogStarts stable = source.stableEnds(partitions);
+        return new SurveyedTopics.Offsets(stable, source.logs(stable.starts().keySet()));
     }
 
     /** A destination topic with another id is not the mirror topic, so its offsets are irrelevant. */
@@ -147,7 +147,7 @@ public record Surveyor(MirrorCalls calls, Supplier<CompletableFuture<DiscoveryJo
                 .forEach(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader() >= 0)
                         .forEach(partition -> partitions.add(new TopicPartition(topic.name(), partition.number()))));
-        return await(
+        return Calls.explained(
                 "cannot read the destination's offsets",
                 () -> calls.parts().groups().logs(partitions));
     }

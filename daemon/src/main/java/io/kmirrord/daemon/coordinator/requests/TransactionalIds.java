@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
@@ -12,6 +11,7 @@ import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,9 +71,8 @@ final class TransactionalIds {
     private String list(List<TopicPartition> partitions, Duration limit) {
         List<Throwable> failures = new ArrayList<>();
         Set<Long> producers = new HashSet<>();
-        for (int from = 0; from < partitions.size(); from += PARTITIONS_PER_REQUEST) {
-            Set<TopicPartition> some =
-                    new HashSet<>(partitions.subList(from, Math.min(partitions.size(), from + PARTITIONS_PER_REQUEST)));
+        for (List<TopicPartition> part : Cluster.parts(partitions, PARTITIONS_PER_REQUEST)) {
+            Set<TopicPartition> some = new HashSet<>(part);
             AdminTransactions.Producers found = request(left -> source.transactionalProducers(some, left));
             producers.addAll(found.ids());
             failures.addAll(found.failures());
@@ -95,12 +92,13 @@ final class TransactionalIds {
                         + unknown(reason(failures.getFirst(), limit));
     }
 
-    private <T> T request(Function<Duration, CompletableFuture<T>> call) {
+    private <T> T request(Function<Duration, T> call) {
         Duration left = Duration.ofNanos(endNs - System.nanoTime());
+        if (left.isNegative()) {
+            throw Calls.failure("listing producers", new TimeoutException());
+        }
         // The client's own timeout does not cover connecting.
-        return await(() -> left.isNegative()
-                ? CompletableFuture.<T>failedFuture(new TimeoutException())
-                : call.apply(left).orTimeout(left.toNanos(), TimeUnit.NANOSECONDS));
+        return Calls.within(left, () -> call.apply(left));
     }
 
     private String text(Set<Long> producers, Map<Long, String> ids) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
@@ -147,7 +145,7 @@ public final class AccessCheck {
         left.retainAll(present);
         if (!removable.isEmpty()) {
             removable.forEach(left::remove);
-            left.addAll(await(() -> access.local().cluster().remove(removable)).keySet());
+            left.addAll(access.local().cluster().remove(removable).keySet());
             LOG.info("mirror {}: removed {} ACLs that the source no longer has", calls.mirror(), removable.size());
         }
         RestrictionRecords records = calls.state()

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
@@ -47,11 +45,10 @@ final class ChosenStarts {
             topic.partitions().keySet().forEach(number -> partitions.add(new TopicPartition(topic.name(), number)));
         }
         SourceAdmin source = calls.source().admin();
-        requireNotCompacted(await(() -> source.configs().read(names)));
-        LogStarts ends = known(await(() -> source.groups().stableEnds(partitions)));
-        LogStarts since = fromMs == StartRequest.LATEST
-                ? ends
-                : known(await(() -> source.groups().logStarts(partitions, fromMs)));
+        requireNotCompacted(source.configs().read(names));
+        LogStarts ends = known(source.groups().stableEnds(partitions));
+        LogStarts since =
+                fromMs == StartRequest.LATEST ? ends : known(source.groups().logStarts(partitions, fromMs));
         Map<String, Map<Integer, Long>> starts = new HashMap<>();
         ends.starts().forEach((partition, end) -> {
             long first = since.starts().getOrDefault(partition, -1L);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
@@ -223,7 +221,7 @@ public final class DiscoveryJob {
 
     private DestinationAccess.Described describe(Set<String> names) {
         try {
-            return await(() -> calls.parts().destination().describe(names));
+            return calls.parts().destination().describe(names);
         } catch (NoAnswerException e) {
             throw new RefusedException(
                     RefusalCode.DESTINATION_UNREADABLE, "cannot describe the destination's topics: " + e.getMessage());

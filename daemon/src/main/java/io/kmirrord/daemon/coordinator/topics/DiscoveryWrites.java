@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.wire.Request.CreateTopic;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,18 +125,14 @@ record DiscoveryWrites(
 
     /** Adds partitions, and returns the topics for which that succeeded, in order. */
     private List<String> grow() {
-        Map<String, CompletableFuture<Void>> requested = new TreeMap<>();
-        plan.grow()
-                .forEach((topic, partitions) ->
-                        requested.put(topic, calls.parts().destination().createPartitions(topic, partitions)));
+        Map<String, Throwable> failed = calls.parts().destination().createPartitions(plan.grow());
         List<String> grown = new ArrayList<>();
-        requested.forEach((topic, answer) -> {
-            Integer partitions = plan.grow().get(topic);
-            try {
-                await(() -> answer);
+        new TreeMap<>(plan.grow()).forEach((topic, partitions) -> {
+            Throwable problem = failed.get(topic);
+            if (problem == null) {
                 LOG.info("mirror {}: {} has {} partitions now", calls.mirror(), topic, partitions);
                 grown.add(topic);
-            } catch (NoAnswerException e) {
+            } else {
                 notes.topic(
                         topic,
                         Refusal.about(
@@ -147,7 +140,7 @@ record DiscoveryWrites(
                                 topic,
                                 new Clauses(
                                         "cannot increase the partition count to " + partitions + ": "
-                                                + Denials.refusal(e.reason(), Permission.ALTER_TOPICS.on(topic)),
+                                                + Denials.refusal(problem, Permission.ALTER_TOPICS.on(topic)),
                                         "")));
             }
         });

@@ -106,7 +106,7 @@ final class LocalSurvey {
             return Optional.of(LocalRecords.NONE);
         }
         Map<TopicPartition, Recorded> stops = await(() -> calls.parts().topic().read(this::stops));
-        Known known = new Known(stops, await(() -> calls.parts().destination().ends(Set.copyOf(ids.keySet()))));
+        Known known = new Known(stops, calls.parts().destination().ends(Set.copyOf(ids.keySet())));
         return mayWait && !ids.keySet().stream().allMatch(known::isOpen)
                 ? Optional.empty()
                 : Optional.of(survey(known));
@@ -171,12 +171,11 @@ final class LocalSurvey {
             return;
         }
         List<String> uploaded = new ArrayList<>();
-        await(() -> calls.parts().destination().uploadedEnds(local.cuts().keySet()))
-                .forEach((partition, end) -> {
-                    if (local.cuts().getOrDefault(partition, end) < end) {
-                        uploaded.add(partition.toString());
-                    }
-                });
+        calls.parts().destination().uploadedEnds(local.cuts().keySet()).forEach((partition, end) -> {
+            if (local.cuts().getOrDefault(partition, end) < end) {
+                uploaded.add(partition.toString());
+            }
+        });
         if (!uploaded.isEmpty()) {
             throw new RefusedException(
                     RefusalCode.UPLOADED_DATA,
@@ -260,9 +259,8 @@ final class LocalSurvey {
                 requested.put(partition, calls.parts().source().position(id, partition.topic()));
             }
         });
-        Map<TopicPartition, DestinationAccess.LogFigures> logs = led.isEmpty()
-                ? Map.of()
-                : await(() -> calls.parts().destination().figures(led));
+        Map<TopicPartition, DestinationAccess.LogFigures> logs =
+                led.isEmpty() ? Map.of() : calls.parts().destination().figures(led);
         Map<TopicPartition, SourcePosition> positions = new HashMap<>();
         requested.forEach((partition, answer) -> {
             try {

@@ -5,7 +5,6 @@ import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -68,7 +67,7 @@ final class MissingRecords {
         Map<String, Long> counts = new HashMap<>();
         try {
             ClusterGroups source = calls.source().admin().groups();
-            Calls.await(() -> source.logs(partitions))
+            source.logs(partitions)
                     .ranges()
                     .forEach((partition, log) -> counts.merge(partition.topic(), log.end() - log.start(), Long::sum));
         } catch (NoAnswerException e) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
@@ -88,7 +86,7 @@ public final class MovedTopics {
         }
         Map<UUID, MirroredTopic> opposite;
         try {
-            opposite = MirroredTopics.byId(await(() -> calls.parts().source().opposite(calls.mirror())));
+            opposite = MirroredTopics.byId(calls.parts().source().opposite(calls.mirror()));
         } catch (NoAnswerException e) {
             // The survey of the local records reads the same topic, and rejects the start.
             LOG.debug("mirror {}: cannot check the source for cancelled failbacks", calls.mirror(), e);

@@ -115,7 +115,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
         try {
             int attempts = 0;
             do {
-                report = await(() -> calls.parts().destination().drainProducerIds(brokers, until, atMost(DRAIN)));
+                report = calls.parts().destination().drainProducerIds(brokers, until, atMost(DRAIN));
             } while (report.needsMoreTime()
                     && ++attempts < MOST_DRAINS
                     && atMost(DRAIN).compareTo(MARGIN) > 0);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.dispatch.NodeRequests;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -63,6 +61,6 @@ public record RecoveredAccess(CoordinatorParts parts) {
     }
 
     private boolean exists(String topic) {
-        return !await(() -> parts.destination().topics(Set.of(topic))).isEmpty();
+        return !parts.destination().topics(Set.of(topic)).isEmpty();
     }
 }

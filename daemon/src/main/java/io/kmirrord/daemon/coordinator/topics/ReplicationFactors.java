@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.Denials;
@@ -29,7 +27,7 @@ public final class ReplicationFactors {
      */
     static Map<String, Short> choose(MirrorCalls calls, Set<String> topics) {
         // Brokers that are down count too, or a short outage would leave topics with fewer replicas permanently.
-        int brokers = await(calls.parts().destination()::nodes).brokers().size();
+        int brokers = calls.parts().destination().nodes().brokers().size();
         Map<String, Short> factors = new HashMap<>();
         Map<String, Integer> wanted = brokers > 1 ? onSource(calls, topics) : new HashMap<>();
         wanted.values().removeIf(replicas -> replicas <= 1);
@@ -44,9 +42,9 @@ public final class ReplicationFactors {
     /** Without the permission, topics get the default whatever it is, and FEWER_REPLICAS reports if that is too low. */
     private static OptionalInt destinationDefault(MirrorCalls calls) {
         try {
-            return OptionalInt.of(await(() -> calls.parts()
+            return OptionalInt.of(calls.parts()
                     .destination()
-                    .defaultReplicationFactor(calls.parts().nodeId())));
+                    .defaultReplicationFactor(calls.parts().nodeId()));
         } catch (NoAnswerException e) {
             if (!(e.reason() instanceof AuthorizationException)) {
                 throw e;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -112,8 +110,7 @@ record SourceConfigs(
     private static @Nullable TopicConfigs here(MirrorCalls calls) {
         String known = calls.parts().stateTopic();
         try {
-            ConfigAnswer answer =
-                    await(() -> calls.parts().configs().read(Set.of(known))).get(known);
+            ConfigAnswer answer = calls.parts().configs().read(Set.of(known)).get(known);
             return answer == null ? null : answer.configs();
         } catch (NoAnswerException e) {
             return null;
@@ -124,7 +121,7 @@ record SourceConfigs(
         // If the connection was closed in the meantime, its replacement exists by now.
         return Calls.again(SourceClosedException.class, () -> {
             SourceAdmin source = calls.source().admin();
-            return await(() -> source.configs().read(names));
+            return source.configs().read(names);
         });
     }
 

@@ -4,7 +4,6 @@ package io.kmirrord.daemon.coordinator.topics;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -61,7 +60,7 @@ public final class SourceDrills {
 
     private static Set<UUID> read(MirrorCalls calls) {
         try {
-            return Calls.await(() -> calls.parts().source().drilled(calls.mirror()));
+            return calls.parts().source().drilled(calls.mirror());
         } catch (NoAnswerException e) {
             // The partitions read the same topic, and fail with POSITION_UNREADABLE instead of truncating.
             LOG.warn("mirror {}: cannot check the source for drills: {}", calls.mirror(), e.getMessage());

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.wire.AccessQuery;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.Calls;
@@ -16,7 +14,6 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -67,9 +64,9 @@ record SourceReaders(SourceAdmin admin, AclIndex acls, boolean addressRanges) {
     }
 
     /** Hosted sources reject these requests with all kinds of errors. An outage must not count as such a rejection. */
-    private static <T> Optional<T> unlessRejected(Supplier<CompletableFuture<T>> request) {
+    private static <T> Optional<T> unlessRejected(Supplier<T> request) {
         try {
-            return Optional.of(await("cannot read the source's ACLs", request));
+            return Optional.of(Calls.explained("cannot read the source's ACLs", request));
         } catch (NoAnswerException e) {
             Throwable reason = e.reason();
             if (!(reason instanceof ApiException)

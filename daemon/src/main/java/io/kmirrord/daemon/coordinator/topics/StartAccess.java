@@ -7,6 +7,7 @@ import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.RefusalCode;
@@ -42,10 +43,12 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
 
     /** Asks whether the source has an authorizer while the other checks run, so that a start without one takes no longer. */
     static CompletableFuture<Boolean> mayHaveAcls(MirrorCalls calls) {
-        return calls.parts()
-                .source()
-                .admin(calls.mirror())
-                .thenCompose(admin -> admin.acls().acls().read())
+        return Calls.start(() -> calls.parts()
+                        .source()
+                        .admin(calls.mirror())
+                        .acls()
+                        .acls()
+                        .read())
                 .handle((answer, _) -> answer == null || answer.acls() != null);
     }
 

@@ -1,45 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
-import io.kmirrord.daemon.coordinator.job.SourceSite;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.SourcePosition;
-import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.view.CheckOutcome;
 import io.kmirrord.statemachine.view.DaemonRequest;
 import io.kmirrord.statemachine.view.Editions;
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.Hop;
 import io.kmirrord.statemachine.view.PreviewOutcome;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Rejection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Previews the first start of a mirror for a check, which any daemon can run, even before the mirror is created. Writes
@@ -68,7 +54,7 @@ public final class StartCheck {
                 parts.nodeId(),
                 parts.nowMs(),
                 () -> Optional.of(admin.grantee()));
-        SourceCalls source = new SourceCalls(new CheckedSource(listing, admin, parts.source()), state);
+        SourceCalls source = new SourceCalls(parts.source(), state, () -> listing, () -> admin);
         RecordValue.Mirror proposed =
                 Editions.created(request.config(), request.includes(), request.excludes(), 0, state.nowMs());
         this.calls = new MirrorCalls(parts, state, source, heartbeats, Optional.of(proposed));
@@ -130,8 +116,7 @@ public final class StartCheck {
             if (outcome != null) {
                 return outcome;
             }
-            await(() -> new CompletableFuture<Boolean>()
-                    .completeOnTimeout(true, StartJob.CHECK_AGAIN.toMillis(), TimeUnit.MILLISECONDS));
+            Calls.pause(StartJob.CHECK_AGAIN);
         }
     }
 
@@ -150,58 +135,5 @@ public final class StartCheck {
                         DaemonRequest.StartRequest.EARLIEST,
                         request.expiresMs()),
                 request.expiresMs());
-    }
-
-    private record CheckedSource(SourceListing listing, SourceAdmin admin, SourceAccess others)
-            implements SourceAccess {
-        @Override
-        public CompletableFuture<SourceListing> allTopics(String mirror) {
-            return CompletableFuture.completedFuture(listing);
-        }
-
-        @Override
-        public CompletableFuture<SourceAdmin> admin(String mirror) {
-            return CompletableFuture.completedFuture(admin);
-        }
-
-        @Override
-        public CompletableFuture<Map<String, List<Hop>>> upstream(String mirror, Map<String, UUID> topics) {
-            return others.upstream(mirror, topics);
-        }
-
-        @Override
-        public CompletableFuture<Map<String, FormerMirror>> formerMirrors(String mirror, Map<String, UUID> topics) {
-            return others.formerMirrors(mirror, topics);
-        }
-
-        @Override
-        public CompletableFuture<List<UnfinishedSwitchover>> switchovers(String mirror) {
-            return others.switchovers(mirror);
-        }
-
-        @Override
-        public CompletableFuture<Map<String, String>> unconfirmedLimits(String mirror) {
-            return others.unconfirmedLimits(mirror);
-        }
-
-        @Override
-        public CompletableFuture<Optional<SourceSite>> site(String mirror) {
-            return others.site(mirror);
-        }
-
-        @Override
-        public CompletableFuture<List<MirroredTopic>> opposite(String mirror) {
-            return others.opposite(mirror);
-        }
-
-        @Override
-        public CompletableFuture<Set<UUID>> drilled(String mirror) {
-            return others.drilled(mirror);
-        }
-
-        @Override
-        public CompletableFuture<SourcePosition> position(PartitionId partition, String topic) {
-            return others.position(partition, topic);
-        }
     }
 }

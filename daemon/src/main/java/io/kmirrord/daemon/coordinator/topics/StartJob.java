@@ -13,6 +13,7 @@ import io.kmirrord.daemon.coordinator.job.NameConflicts;
 import io.kmirrord.daemon.coordinator.job.NodeCheck;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.sync.Denials;
@@ -177,7 +178,7 @@ public final class StartJob {
         SourceTopics listed = NameConflicts.without(calls, facts, askSource(start), start.scope()::means);
         Set<String> names = new TreeSet<>();
         start.scope().topics(listed).forEach(topic -> names.add(topic.name()));
-        DestinationAccess.Described there = await(
+        DestinationAccess.Described there = Calls.explained(
                 "cannot describe the destination's topics",
                 () -> calls.parts().destination().describe(names));
         SourceTopics source = listed.mirroredAs(there.topics(), DestinationAccess.Topic::id);
@@ -327,7 +328,7 @@ public final class StartJob {
 
     /** Returns the existing destination topics that cannot be started, for example because of configs that a mirror topic cannot have. */
     private Map<String, Refusal> unfit(DestinationAccess.Described there, DaemonRequest.StartRequest request) {
-        Map<String, ConfigAnswer> configs = await(
+        Map<String, ConfigAnswer> configs = Calls.explained(
                 "cannot read the destination's configs",
                 () -> calls.parts().configs().read(there.topics().keySet()));
         Map<String, Refusal> unfit = new HashMap<>(TopicCheck.unreadable(there));

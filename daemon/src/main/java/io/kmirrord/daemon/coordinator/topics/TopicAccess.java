@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.acls.AclRefusal;
 import io.kmirrord.daemon.sync.acls.LocalAccess;
@@ -173,7 +172,7 @@ record TopicAccess(
                 .flatMap(one -> one.acls().reversed().stream())
                 .toList();
         if (!acls.isEmpty()) {
-            await("cannot remove ACLs", () -> local.cluster().remove(acls))
+            Calls.explained("cannot remove ACLs", () -> local.cluster().remove(acls))
                     .forEach((acl, why) ->
                             LOG.warn("mirror {}: {} was not removed: {}", calls.mirror(), acl, why.text()));
         }

@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
@@ -15,6 +16,7 @@ import io.kmirrord.daemon.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statetopic.kafka.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,8 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
@@ -80,7 +81,7 @@ record TopicReplacement(MirrorCalls calls) {
         if (next.isEmpty()) {
             return dropped;
         }
-        await(() -> calls.parts().configs().read(next.keySet())).forEach((name, answer) -> {
+        calls.parts().configs().read(next.keySet()).forEach((name, answer) -> {
             // A topic whose configs cannot be read is not replaced.
             Map<String, String> own = new TreeMap<>(
                     answer.configs() == null ? Map.of() : answer.configs().own());
@@ -101,9 +102,9 @@ record TopicReplacement(MirrorCalls calls) {
         if (leaders.isEmpty()) {
             return Set.of();
         }
-        Map<TopicPartition, Long> ends = await(() -> calls.parts().destination().ends(leaders.keySet()));
+        Map<TopicPartition, Long> ends = calls.parts().destination().ends(leaders.keySet());
         Map<TopicPartition, DestinationAccess.LogFigures> logs =
-                await(() -> calls.parts().destination().figures(leaders));
+                calls.parts().destination().figures(leaders);
         return topics.stream()
                 .filter(topic -> topic.partitions().stream()
                         .map(partition -> new TopicPartition(topic.name(), partition.number()))
@@ -142,7 +143,7 @@ record TopicReplacement(MirrorCalls calls) {
     /** Returns the topics that exist under these names and are not the mirror topics. */
     private Map<String, DestinationAccess.Topic> others(Set<String> names, Map<String, CreateTopic> requests) {
         Map<String, DestinationAccess.Topic> found =
-                new HashMap<>(await(() -> calls.parts().destination().topics(Set.copyOf(names))));
+                new HashMap<>(calls.parts().destination().topics(Set.copyOf(names)));
         found.values()
                 .removeIf(topic -> topic.id()
                         .equals(Objects.requireNonNull(requests.get(topic.name()))
@@ -157,7 +158,7 @@ record TopicReplacement(MirrorCalls calls) {
             Map<String, Refusal> kept) {
         Map<String, ConfigChange> undo = rejectWrites(names, kept);
         try {
-            await(() -> new CompletableFuture<Boolean>().completeOnTimeout(true, SETTLE_MS, TimeUnit.MILLISECONDS));
+            Calls.pause(Duration.ofMillis(SETTLE_MS));
             Map<String, DestinationAccess.Topic> others = others(undo.keySet(), requests);
             Set<String> empty = empty(others.values());
             others.forEach((name, topic) -> {
@@ -185,7 +186,7 @@ record TopicReplacement(MirrorCalls calls) {
     private Map<String, ConfigChange> rejectWrites(Set<String> names, Map<String, Refusal> kept) {
         Map<String, ConfigChange> changes = new HashMap<>();
         Map<String, ConfigChange> undo = new HashMap<>();
-        await(() -> calls.parts().configs().read(names)).forEach((name, answer) -> {
+        calls.parts().configs().read(names).forEach((name, answer) -> {
             String before =
                     answer.configs() == null ? null : answer.configs().own().get(LIMIT);
             if (answer.refusal() != null && answer.refusal().kind() != ConfigRefusal.Kind.MISSING) {
@@ -205,7 +206,7 @@ record TopicReplacement(MirrorCalls calls) {
                                 : new ConfigChange(Map.of(LIMIT, before), Set.of()));
             }
         });
-        await(() -> calls.parts().configs().alter(changes)).forEach((name, refusal) -> {
+        calls.parts().configs().alter(changes).forEach((name, refusal) -> {
             undo.remove(name);
             kept.put(
                     name,
@@ -219,7 +220,9 @@ record TopicReplacement(MirrorCalls calls) {
 
     private void allowWrites(Map<String, ConfigChange> undo) {
         if (!undo.isEmpty()) {
-            await(() -> calls.parts().configs().alter(undo))
+            calls.parts()
+                    .configs()
+                    .alter(undo)
                     .forEach((name, refusal) -> LOG.warn(
                             "mirror {}: topic {} rejects all writes until you remove its config {}={}: {}",
                             calls.mirror(),
@@ -239,17 +242,15 @@ record TopicReplacement(MirrorCalls calls) {
      * @throws NoAnswerException if the deletion fails
      */
     private Map<String, String> deleteAndCreate(DestinationAccess.Topic topic, CreateTopic successor) {
-        boolean created = await(() -> {
-            CompletableFuture<Void> deletion = calls.parts().destination().deleteTopic(topic.id());
-            long deadline = System.nanoTime() + OVERLAP.toNanos();
-            while (!deletion.isDone() && System.nanoTime() - deadline < 0) {
-                if (create(successor).isEmpty()) {
-                    return CompletableFuture.completedFuture(true);
-                }
+        Future<Void> deletion = calls.parts().destination().deleteTopic(topic.id());
+        Deadline deadline = Deadline.in(OVERLAP);
+        while (!deletion.isDone() && !deadline.passed()) {
+            if (create(successor).isEmpty()) {
+                return Map.of();
             }
-            return deletion.thenApply(deleted -> false);
-        });
-        return created ? Map.of() : create(successor);
+        }
+        await(() -> deletion);
+        return create(successor);
     }
 
     private Map<String, String> create(CreateTopic request) {

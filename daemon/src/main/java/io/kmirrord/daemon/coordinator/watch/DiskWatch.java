@@ -17,7 +17,7 @@ import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.Collection;
@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
@@ -50,7 +49,7 @@ public final class DiskWatch implements AutoCloseable {
     private static final String ON_BROKER = " on broker ";
 
     private final CoordinatorParts parts;
-    private final Admin admin;
+    private final Cluster cluster;
     private final Map<String, Object> client;
     private final Supplier<Set<String>> mirrors;
     private final Thread thread;
@@ -61,12 +60,13 @@ public final class DiskWatch implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param client the settings of {@code admin}
+     * @param client the settings of {@code cluster}
      * @param mirrors those that this daemon coordinates; thread-safe
      */
-    public DiskWatch(CoordinatorParts parts, Admin admin, Map<String, Object> client, Supplier<Set<String>> mirrors) {
+    public DiskWatch(
+            CoordinatorParts parts, Cluster cluster, Map<String, Object> client, Supplier<Set<String>> mirrors) {
         this.parts = parts;
-        this.admin = admin;
+        this.cluster = cluster;
         this.client = client;
         this.mirrors = mirrors;
         this.thread = Threads.start("kmirrord-disks", this::run);
@@ -110,8 +110,7 @@ public final class DiskWatch implements AutoCloseable {
             disconnect();
             return;
         }
-        Collection<Node> running =
-                Calls.await(() -> Answers.future(admin.describeCluster().nodes()));
+        Collection<Node> running = cluster.brokers();
         DescribeLogDirsRequestData request = new DescribeLogDirsRequestData();
         request.topics()
                 .add(new DescribeLogDirsRequestData.DescribableLogDirTopic()

@@ -137,9 +137,9 @@ public final class FailbackDeadlines {
     }
 
     private void observe(List<Stop> stops) {
-        Map<String, ConfigAnswer> responses = Calls.await(() -> calls.parts()
+        Map<String, ConfigAnswer> responses = calls.parts()
                 .configs()
-                .read(stops.stream().map(stop -> stop.desired().topic()).collect(Collectors.toSet())));
+                .read(stops.stream().map(stop -> stop.desired().topic()).collect(Collectors.toSet()));
         // After the configs and before the cleaners: a cleaner that has not passed the stop by then uses these configs.
         long now = calls.nowMs();
         List<StateRecord> records = new ArrayList<>();

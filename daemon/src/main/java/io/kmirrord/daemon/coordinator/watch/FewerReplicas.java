@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.topics.ReplicationFactors;
@@ -54,11 +52,11 @@ public record FewerReplicas(MirrorCalls calls) implements PeriodicCheck.Work<Few
         if (wanted.topics().isEmpty()) {
             return List.of();
         }
-        int brokers = await(calls.parts().destination()::nodes).brokers().size();
+        int brokers = calls.parts().destination().nodes().brokers().size();
         int most = wanted.factor() > 0 ? Math.min(brokers, wanted.factor()) : brokers;
         Map<String, Integer> here = new TreeMap<>();
         for (DestinationAccess.Topic topic :
-                await(() -> calls.parts().destination().topics(wanted.topics())).values()) {
+                calls.parts().destination().topics(wanted.topics()).values()) {
             topic.partitions()
                     .forEach(partition ->
                             here.merge(topic.name(), partition.replicas().size(), Math::min));

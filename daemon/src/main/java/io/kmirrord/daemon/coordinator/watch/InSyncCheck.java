@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.CpuShare;
@@ -80,12 +78,12 @@ public final class InSyncCheck {
     private List<Finding> check() {
         Active active = calls.state().readOwn(this::read);
         DestinationAccess.Described described =
-                await(() -> calls.parts().destination().describe(active.topics().keySet()));
+                calls.parts().destination().describe(active.topics().keySet());
         Set<String> shrunk = described.topics().values().stream()
                 .filter(topic -> topic.partitions().stream().anyMatch(InSyncCheck::isShrunk))
                 .map(DestinationAccess.Topic::name)
                 .collect(Collectors.toSet());
-        Map<String, ConfigAnswer> configs = await(() -> calls.parts().configs().read(shrunk));
+        Map<String, ConfigAnswer> configs = calls.parts().configs().read(shrunk);
 
         List<PartitionEvidence> partitions = new ArrayList<>();
         active.topics().forEach((name, desired) -> {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.statemachine.Desired;
@@ -44,7 +42,7 @@ public record LocalTopics(MirrorCalls calls) implements PeriodicCheck.Work<Optio
         TopicNames names = TopicNames.of(withPatterns.get().config());
         // Listed before the state is read, so that a topic that was created after a stop is seen together with that
         // stop.
-        Map<UUID, String> existing = await(calls.parts().destination()::topicNames);
+        Map<UUID, String> existing = calls.parts().destination().topicNames();
         Set<String> matching = existing.values().stream()
                 .filter(topic -> scope.means(topic) && names.source(topic).isPresent())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.ReportWriter;
@@ -63,8 +61,8 @@ public record LostBeginnings(MirrorCalls calls) implements PeriodicCheck.Work<Ma
             return List.of();
         }
         ClusterGroups source = calls.source().admin().groups();
-        LogStarts here = await(() -> calls.parts().groups().logStarts(mirroring.keySet()));
-        LogStarts there = await(() -> source.logStarts(here.starts().keySet()));
+        LogStarts here = calls.parts().groups().logStarts(mirroring.keySet());
+        LogStarts there = source.logStarts(here.starts().keySet());
         Map<TopicPartition, SourceOnlyRecords.Later> later = later(here, there, mirroring);
         LogStarts kept = new RetainedRecords(calls.parts().configs()).at(source, later.keySet(), calls.nowMs());
         List<Skipped> found = lost(kept, here.starts(), mirroring);

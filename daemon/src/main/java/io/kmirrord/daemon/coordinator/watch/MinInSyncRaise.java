@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
@@ -41,9 +40,7 @@ import org.slf4j.LoggerFactory;
  * config then belongs to the topic's administrator. No move waits for it. Confined to one thread; blocks.
  */
 public record MinInSyncRaise(
-        MirrorState state,
-        ClusterConfigs configs,
-        Function<Set<String>, CompletableFuture<Map<String, DestinationAccess.Topic>>> topics) {
+        MirrorState state, ClusterConfigs configs, Function<Set<String>, Map<String, DestinationAccess.Topic>> topics) {
     private static final Logger LOG = LoggerFactory.getLogger(MinInSyncRaise.class);
     private static final Duration TICK = Duration.ofSeconds(2);
     private static final Duration AFTER_REJECTION = Duration.ofSeconds(30);
@@ -81,8 +78,8 @@ public record MinInSyncRaise(
         if (pending.isEmpty()) {
             return TICK;
         }
-        Map<String, DestinationAccess.Topic> described = await(() -> topics.apply(pending.keySet()));
-        Map<String, ConfigAnswer> here = await(() -> configs.read(pending.keySet()));
+        Map<String, DestinationAccess.Topic> described = topics.apply(pending.keySet());
+        Map<String, ConfigAnswer> here = configs.read(pending.keySet());
         Map<String, Integer> targets = new TreeMap<>();
         pending.forEach((name, one) -> {
             DestinationAccess.Topic topic = described.get(name);
@@ -127,7 +124,7 @@ public record MinInSyncRaise(
         });
         // Recorded first: after a crash, the value must not be mistaken for an explicit one.
         write(current, intents);
-        Map<String, ConfigRefusal> rejected = changes.isEmpty() ? Map.of() : await(() -> configs.alter(changes));
+        Map<String, ConfigRefusal> rejected = changes.isEmpty() ? Map.of() : configs.alter(changes);
         Map<String, UnaryOperator<MinInSync>> done = new HashMap<>();
         targets.forEach((name, target) -> {
             ConfigRefusal rejection = rejected.get(name);

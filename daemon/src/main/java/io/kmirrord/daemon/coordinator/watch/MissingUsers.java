@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
@@ -65,14 +63,14 @@ public final class MissingUsers implements PeriodicCheck.Work<Optional<ExcludedU
         ClusterAccounts source = calls.source().admin().accounts();
         Role role = Role.MIRROR;
         try {
-            Map<String, List<String>> there = new TreeMap<>(await(source::users));
+            Map<String, List<String>> there = new TreeMap<>(source.users());
             there.keySet().removeIf(excluded.get()::contains);
             // The mirror's own user is not a client that moves.
             source.ownUser().ifPresent(there::remove);
             role = Role.DAEMON;
             return there.isEmpty()
                     ? List.of()
-                    : missing(there, await(calls.parts().accounts()::users));
+                    : missing(there, calls.parts().accounts().users());
         } catch (NoAnswerException e) {
             if (!(e.reason() instanceof AuthorizationException || e.reason() instanceof UnsupportedVersionException)) {
                 throw e;

@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.settings.TopicNames;
@@ -39,14 +38,12 @@ public record OrphanedLimits(MirrorCalls calls) implements PeriodicCheck.Work<Ma
     public List<Skipped> find(Map<String, String> topics) {
         List<Skipped> found = new ArrayList<>();
         if (!topics.isEmpty()) {
-            Calls.await(() -> calls.parts().source().unconfirmedLimits(calls.mirror()))
-                    .forEach((name, owner) -> {
-                        String topic = topics.get(name);
-                        if (topic != null) {
-                            found.add(
-                                    new Skipped("topic", topic, "UNCONFIRMED", FindingCode.RPO_ORPHANED.remedy(owner)));
-                        }
-                    });
+            calls.parts().source().unconfirmedLimits(calls.mirror()).forEach((name, owner) -> {
+                String topic = topics.get(name);
+                if (topic != null) {
+                    found.add(new Skipped("topic", topic, "UNCONFIRMED", FindingCode.RPO_ORPHANED.remedy(owner)));
+                }
+            });
         }
         return found;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
+import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
@@ -73,7 +74,7 @@ public final class RaisedConfigs {
             settle(stops, read);
             await(() -> calls.state().topic().read(StateView::mirrors))
                     .forEach(mirror ->
-                            standbys.put(mirror, calls.parts().source().opposite(mirror)));
+                            standbys.put(mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
         }
         return calls.parts().timing().discovery();
     }
@@ -101,10 +102,10 @@ public final class RaisedConfigs {
             return;
         }
         Map<String, DestinationAccess.Topic> topics =
-                await(() -> calls.parts().destination().topics(stops.keySet()));
+                calls.parts().destination().topics(stops.keySet());
         stops.values().removeIf(stop -> !isProtected(stop.desired(), topics, read));
         Map<String, ConfigChange> changes = new HashMap<>();
-        await(() -> calls.parts().configs().read(stops.keySet())).forEach((name, response) -> {
+        calls.parts().configs().read(stops.keySet()).forEach((name, response) -> {
             Stop stop = Objects.requireNonNull(stops.get(name));
             Optional.ofNullable(response.configs())
                     .ifPresent(now -> changes.put(
@@ -118,7 +119,7 @@ public final class RaisedConfigs {
         });
         Map<String, ConfigChange> needed = new HashMap<>(changes);
         needed.values().removeIf(ConfigChange::isEmpty);
-        await(() -> calls.parts().configs().alter(needed)).forEach((name, refusal) -> {
+        calls.parts().configs().alter(needed).forEach((name, refusal) -> {
             LOG.warn(
                     "mirror {}: cannot restore the compaction configs of {}; retrying: {}",
                     calls.mirror(),

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -39,10 +37,10 @@ public final class RepairedTopics {
         Map<String, DeclaredConfigs> declared =
                 calls.state().readOwn(view -> DeclaredConfigs.read(view, calls.mirror(), topics));
         ClusterGroups source = calls.source().admin().groups();
-        LogStarts here = await(() -> calls.parts().groups().logStarts(mirroring.keySet()));
-        LogStarts there = await(() -> source.logStarts(here.starts().keySet()));
+        LogStarts here = calls.parts().groups().logStarts(mirroring.keySet());
+        LogStarts there = source.logStarts(here.starts().keySet());
         Set<String> complete = new HashSet<>();
-        await(() -> calls.parts().destination().topics(topics)).forEach((name, topic) -> {
+        calls.parts().destination().topics(topics).forEach((name, topic) -> {
             if (topic.partitions().stream()
                     .allMatch(one -> there.starts().containsKey(new TopicPartition(name, one.number())))) {
                 complete.add(name);

@@ -4,6 +4,7 @@ package io.kmirrord.daemon.coordinator.watch;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.RecordKey;
@@ -78,10 +79,12 @@ public final class ReplicaOrders {
                                 parts.nowMs().getAsLong()));
             });
             unwritten.putAll(moves);
-            CompletableFuture<Void> moved = write(moves)
-                    .completeOnTimeout(false, RECORD_WAIT_MS, TimeUnit.MILLISECONDS)
-                    .thenCompose(written -> parts.destination().topics(names(moves)))
-                    .thenCompose(current -> prefer(unchanged(moves, current)));
+            CompletableFuture<Boolean> written =
+                    write(moves).completeOnTimeout(false, RECORD_WAIT_MS, TimeUnit.MILLISECONDS);
+            CompletableFuture<Boolean> moved = Calls.start(() -> {
+                Calls.await(() -> written);
+                return prefer(unchanged(moves, parts.destination().topics(names(moves))));
+            });
             parts.queue().then(moved, (done, problem) -> warn("move leadership of " + orders.keySet(), problem));
         });
     }
@@ -129,25 +132,25 @@ public final class ReplicaOrders {
             restorations.reset();
         } else if (!checking) {
             checking = true;
-            parts.queue()
-                    .then(
-                            parts.topic().read(StateView::replicaOrders).thenCompose(this::describe),
-                            (facts, failure) -> {
-                                checking = false;
-                                warn("check the recorded replica orders", failure);
-                                if (facts == null) {
-                                    restorations.reset();
-                                } else {
-                                    restore(facts);
-                                }
-                            });
+            parts.queue().then(Calls.start(this::facts), (facts, failure) -> {
+                checking = false;
+                warn("check the recorded replica orders", failure);
+                if (facts == null) {
+                    restorations.reset();
+                } else {
+                    restore(facts);
+                }
+            });
         }
     }
 
     private record Facts(Map<RecordKey.ReplicaOrder, ReplicaOrder> recorded, DestinationAccess.Described cluster) {}
 
-    private CompletableFuture<Facts> describe(Map<RecordKey.ReplicaOrder, ReplicaOrder> recorded) {
-        return parts.destination().describe(names(recorded)).thenApply(cluster -> new Facts(recorded, cluster));
+    /** Blocks, so it does not run on the queue. */
+    private Facts facts() {
+        Map<RecordKey.ReplicaOrder, ReplicaOrder> recorded =
+                Calls.await(() -> parts.topic().read(StateView::replicaOrders));
+        return new Facts(recorded, parts.destination().describe(names(recorded)));
     }
 
     private void restore(Facts facts) {
@@ -165,7 +168,7 @@ public final class ReplicaOrders {
                         order.get(0)));
         parts.queue()
                 .then(
-                        prefer(due.restore()),
+                        Calls.start(() -> prefer(due.restore())),
                         (done, failure) -> warn(
                                 "restore the replica order of " + due.restore().keySet(), failure));
         if (!due.forget().isEmpty()) {
@@ -178,10 +181,12 @@ public final class ReplicaOrders {
         }
     }
 
-    private CompletableFuture<Void> prefer(Map<TopicPartition, List<Integer>> orders) {
-        return orders.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : parts.destination().prefer(orders);
+    /** Blocks, so it does not run on the queue. Returns whether anything was requested. */
+    private boolean prefer(Map<TopicPartition, List<Integer>> orders) {
+        if (!orders.isEmpty()) {
+            parts.destination().prefer(orders);
+        }
+        return !orders.isEmpty();
     }
 
     private static Set<String> names(Map<RecordKey.ReplicaOrder, ReplicaOrder> orders) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
@@ -45,8 +43,8 @@ record SourceOnlyRecords(MirrorCalls calls) {
         SourceAdmin source = calls.source().admin();
         Set<String> topics =
                 partitions.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        Map<String, ConfigAnswer> there = await(() -> source.configs().read(topics));
-        Map<String, ConfigAnswer> here = await(() -> calls.parts().configs().read(topics));
+        Map<String, ConfigAnswer> there = source.configs().read(topics);
+        Map<String, ConfigAnswer> here = calls.parts().configs().read(topics);
         LogStarts retained =
                 new RetainedRecords(source.configs()).at(source.groups(), partitions.keySet(), calls.nowMs());
         Map<String, DeclaredConfigs> declared =

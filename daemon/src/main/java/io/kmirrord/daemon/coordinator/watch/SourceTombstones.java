@@ -77,7 +77,7 @@ public final class SourceTombstones {
             return;
         }
         ClusterConfigs source = calls.source().admin().configs();
-        Map<String, ConfigAnswer> responses = Calls.await(() -> source.read(histories.keySet()));
+        Map<String, ConfigAnswer> responses = source.read(histories.keySet());
         List<StateRecord> records = new ArrayList<>();
         histories.forEach((topic, before) -> {
             ConfigAnswer response = responses.get(topic);

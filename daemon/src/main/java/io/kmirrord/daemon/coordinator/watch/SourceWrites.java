@@ -8,6 +8,7 @@ import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.coordinator.topics.TopicIdentity;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.daemon.sync.groups.LogStarts;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -135,7 +137,7 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
             return List.of();
         }
         StartScope scope = StartScope.of(definition);
-        Map<UUID, String> existing = await(calls.parts().destination()::topicNames);
+        Map<UUID, String> existing = calls.parts().destination().topicNames();
         return replaced.stream()
                 .filter(topic -> scope.means(topic.topic()))
                 .filter(topic -> !existing.containsKey(
@@ -174,11 +176,11 @@ public record SourceWrites(MirrorCalls calls) implements PeriodicCheck.Work<Sour
 
     /** Returns the partitions with records newer than the stop, by topic. */
     private static Map<String, Set<Integer>> written(SourceAdmin source, Facts facts) {
-        Map<Long, CompletableFuture<LogStarts>> requested = new HashMap<>();
-        facts.ends()
-                .forEach((since, ends) -> requested.put(since, source.groups().logStarts(ends.keySet(), since)));
+        List<Supplier<LogStarts>> requests = new ArrayList<>();
+        facts.ends().forEach((since, ends) -> requests.add(() -> source.groups().logStarts(ends.keySet(), since)));
+        Iterator<LogStarts> responses = Calls.all(requests).iterator();
         Map<String, Set<Integer>> written = new TreeMap<>();
-        facts.ends().forEach((since, ends) -> add(written, await(() -> requested.get(since)), ends));
+        facts.ends().values().forEach(ends -> add(written, responses.next(), ends));
         return written;
     }
 

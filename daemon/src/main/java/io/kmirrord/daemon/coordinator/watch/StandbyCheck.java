@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.settings.Precaution;
@@ -63,11 +61,11 @@ public final class StandbyCheck {
         try {
             // This verifies that the source's address still leads to the source.
             calls.source().admin();
-            opposite = MirroredTopics.byId(await(() -> calls.parts().source().opposite(calls.mirror())));
+            opposite = MirroredTopics.byId(calls.parts().source().opposite(calls.mirror()));
         } catch (NoAnswerException e) {
             LOG.debug("mirror {}: the source has not confirmed a failback: {}", calls.mirror(), e.getMessage());
         }
-        Map<UUID, String> existing = await(calls.parts().destination()::topicNames);
+        Map<UUID, String> existing = calls.parts().destination().topicNames();
         return (int) failedOver.stream()
                 .filter(topic -> {
                     UUID id = topic.desired().topicId();

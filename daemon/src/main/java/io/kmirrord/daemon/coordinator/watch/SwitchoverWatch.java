@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.ReportWriter;
 import io.kmirrord.daemon.sync.SyncReports;
@@ -74,8 +73,7 @@ public final class SwitchoverWatch {
             return usual;
         }
         try {
-            List<UnfinishedSwitchover> found =
-                    Calls.await(() -> calls.parts().source().switchovers(calls.mirror()));
+            List<UnfinishedSwitchover> found = calls.parts().source().switchovers(calls.mirror());
             reports.skipped(
                     facts.reports(),
                     found.stream().flatMap(one -> one.items().stream()).toList());

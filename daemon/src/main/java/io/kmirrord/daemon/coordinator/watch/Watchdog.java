@@ -5,6 +5,7 @@ import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.CpuShare;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class Watchdog {
             }
             Set<String> names = new TreeSet<>(facts.topics());
             names.add(parts.stateTopic());
-            parts.queue().then(parts.destination().topics(names), (topics, refused) -> {
+            parts.queue().then(Calls.start(() -> parts.destination().topics(names)), (topics, refused) -> {
                 if (topics == null) {
                     failed(refused, then);
                 } else {

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.accounts;
 
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
@@ -20,17 +18,16 @@ import org.apache.kafka.common.security.JaasContext;
 /**
  * Reads quotas and users through Kafka's Admin client.
  *
- * @param admin created or supplied for each request; not closed here
+ * @param cluster created or supplied for each request; not closed here
  */
-public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<String> ownUser)
-        implements ClusterAccounts {
+public record AdminAccounts(Supplier<Cluster> cluster, Optional<String> ownUser) implements ClusterAccounts {
     private static final String DEFAULT = "<default>";
     /** The order in which Kafka's tools name them. */
     private static final List<String> TYPES =
             List.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
 
-    public AdminAccounts(Supplier<CompletableFuture<Admin>> admin) {
-        this(admin, Optional.empty());
+    public AdminAccounts(Supplier<Cluster> cluster) {
+        this(cluster, Optional.empty());
     }
 
     /** Returns the SCRAM user in the valid properties of a Kafka client. */
@@ -46,15 +43,15 @@ public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<S
     }
 
     @Override
-    public CompletableFuture<Map<String, Map<String, Double>>> quotas() {
-        return admin.get()
-                .thenCompose(made -> Answers.future(
-                        made.describeClientQuotas(ClientQuotaFilter.all()).entities()))
-                .thenApply(found -> {
-                    Map<String, Map<String, Double>> quotas = new HashMap<>();
-                    found.forEach((entity, values) -> quotas.put(name(entity), values));
-                    return quotas;
-                });
+    public Map<String, Map<String, Double>> quotas() {
+        Map<String, Map<String, Double>> quotas = new HashMap<>();
+        cluster.get()
+                .call(
+                        "reading quotas",
+                        admin -> admin.describeClientQuotas(ClientQuotaFilter.all())
+                                .entities())
+                .forEach((entity, values) -> quotas.put(name(entity), values));
+        return quotas;
     }
 
     /** Returns an entity as text; a null name in Kafka denotes the default entity. */
@@ -75,15 +72,14 @@ public record AdminAccounts(Supplier<CompletableFuture<Admin>> admin, Optional<S
     }
 
     @Override
-    public CompletableFuture<Map<String, List<String>>> users() {
-        return admin.get()
-                .thenCompose(made ->
-                        Answers.future(made.describeUserScramCredentials().all()))
-                .thenApply(found -> {
-                    Map<String, List<String>> users = new HashMap<>();
-                    found.forEach((name, described) -> users.put(name, mechanisms(described)));
-                    return users;
-                });
+    public Map<String, List<String>> users() {
+        Map<String, List<String>> users = new HashMap<>();
+        cluster.get()
+                .call(
+                        "reading SCRAM users",
+                        admin -> admin.describeUserScramCredentials().all())
+                .forEach((name, described) -> users.put(name, mechanisms(described)));
+        return users;
     }
 
     private static List<String> mechanisms(UserScramCredentialsDescription described) {

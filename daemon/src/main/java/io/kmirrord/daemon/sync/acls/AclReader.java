@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.settings.AclSettings;
@@ -68,11 +67,11 @@ public record AclReader(
     private AclRound compare(AclFacts facts, AclSettings settings) {
         AclScope scope = new AclScope(settings.declaredOrAll());
         SourceAcls requested = source.get();
-        AclAnswer there = await(requested.acls()::read);
+        AclAnswer there = requested.acls().read();
         requireSource(facts, there);
         // Read last: an ACL that an operator added on the destination while the source responded would count as the
         // sync's own.
-        AclAnswer here = await(destination::read);
+        AclAnswer here = destination.read();
         Set<AclBinding> local = here.acls();
         Set<AclBinding> remote = there.acls();
         if (local == null || remote == null) {
@@ -94,7 +93,7 @@ public record AclReader(
         AclPlan plan = VanishedAcls.delay(AclPlan.of(situation), situation, remote.isEmpty(), facts, state.nowMs());
         List<Skipped> users = plan.wanted().isEmpty()
                 ? List.of()
-                : AclUsers.notes(plan.wanted(), await(requested.acls()::users), await(destination::users));
+                : AclUsers.notes(plan.wanted(), requested.acls().users(), destination.users());
         return new AclRound(facts, plan, plan.skipped(), new AclSides(situation, null, null))
                 .with(users)
                 .with(followed.leftOut().stream()
@@ -110,7 +109,7 @@ public record AclReader(
                 remote,
                 state.readOwn(view -> new TreeSet<>(view.topics(state.mirror()).keySet())),
                 new FollowedAcls.Destination(
-                        local, topics.others(), () -> await(destination::caller).allowsEveryone()));
+                        local, topics.others(), () -> destination.caller().allowsEveryone()));
     }
 
     /**
@@ -129,7 +128,8 @@ public record AclReader(
         if (first.isEmpty() || !state.read(view -> Releases.isUpgraded(view, state.nowMs()))) {
             return List.of();
         }
-        AclCaller caller = await("the storage bridge did not report the daemons' principal", destination::caller);
+        AclCaller caller =
+                Calls.explained("the storage bridge did not report the daemons' principal", destination::caller);
         OwnPrincipals principals = OwnPrincipals.of(present, stateTopic, progressTopic, caller.principal());
         ApplicationAcls applications = new ApplicationAcls(stateTopic, progressTopic);
         return first.stream()
@@ -144,7 +144,7 @@ public record AclReader(
 
     private WriteScope topics() {
         // Listed first: a mirror claims a topic before it creates it.
-        Set<String> listed = await(destination::topics);
+        Set<String> listed = destination.topics();
         return WriteScope.of(state.read(view -> WriteScope.mirroredTopics(view, state.mirror())), listed, ownTopics());
     }
 

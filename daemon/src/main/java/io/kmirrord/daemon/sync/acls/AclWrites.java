@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.view.Skipped;
@@ -52,7 +50,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
         }
         // Checked first: an ACL recorded as added but rejected would count as the sync's own if an operator added it
         // manually.
-        if (!await(destination::mayAlter)) {
+        if (!destination.mayAlter()) {
             return round.with(List.of(
                     AclNotes.notAlterable(Permission.ALTER_CLUSTER.onCluster().text() + " is missing")));
         }
@@ -113,7 +111,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
 
     private void add(List<AclBinding> acls, Done done) {
         if (!acls.isEmpty()) {
-            Map<AclBinding, AclRefusal> refused = await(() -> destination.add(acls));
+            Map<AclBinding, AclRefusal> refused = destination.add(acls);
             done.added.addAll(acls);
             done.added.removeAll(refused.keySet());
             note(refused, true, done);
@@ -122,7 +120,7 @@ record AclWrites(MirrorState state, ClusterAcls destination, AclReader reader) {
 
     private void remove(List<AclBinding> acls, Done done) {
         if (!acls.isEmpty()) {
-            Map<AclBinding, AclRefusal> refused = await(() -> destination.remove(acls));
+            Map<AclBinding, AclRefusal> refused = destination.remove(acls);
             done.removed.addAll(acls);
             done.removed.removeAll(refused.keySet());
             note(refused, false, done);

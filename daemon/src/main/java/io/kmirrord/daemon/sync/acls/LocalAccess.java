@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.acls;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.access.AclIndex;
@@ -24,20 +23,17 @@ public record LocalAccess(ClusterAcls cluster, AclAnswer answer, Restriction.Sit
 
     /** Reads the cluster; blocks. */
     public static LocalAccess read(ClusterAcls cluster, String stateTopic, String progressTopic) {
-        AclAnswer answer = await("cannot read the destination's ACLs", cluster::read);
+        AclAnswer answer = Calls.explained("cannot read the destination's ACLs", cluster::read);
         Set<AclBinding> acls = answer.acls();
         if (acls == null) {
             Restriction.Site open = new Restriction.Site(new AclIndex(List.of()), true, new OwnPrincipals(Map.of()));
             return new LocalAccess(cluster, answer, open, false);
         }
         AclIndex index = new AclIndex(acls);
-        AclCaller caller = await("the storage bridge did not report the daemons' principal", cluster::caller);
+        AclCaller caller = Calls.explained("the storage bridge did not report the daemons' principal", cluster::caller);
         OwnPrincipals principals = OwnPrincipals.of(index, stateTopic, progressTopic, caller.principal());
         return new LocalAccess(
-                cluster,
-                answer,
-                new Restriction.Site(index, caller.allowsEveryone(), principals),
-                await(cluster::mayAlter));
+                cluster, answer, new Restriction.Site(index, caller.allowsEveryone(), principals), cluster.mayAlter());
     }
 
     /** Returns whether it is known who can read the topics. */
@@ -68,7 +64,7 @@ public record LocalAccess(ClusterAcls cluster, AclAnswer answer, Restriction.Sit
     public Map<AclBinding, AclRefusal> add(List<Restriction> restrictions) {
         List<AclBinding> acls =
                 restrictions.stream().flatMap(one -> one.acls().stream()).toList();
-        return acls.isEmpty() ? Map.of() : await("cannot add ACLs", () -> cluster.add(acls));
+        return acls.isEmpty() ? Map.of() : Calls.explained("cannot add ACLs", () -> cluster.add(acls));
     }
 
     /** Returns why the ACLs of a topic were rejected. */

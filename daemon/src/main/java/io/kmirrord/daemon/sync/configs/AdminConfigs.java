@@ -1,29 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Results;
 import io.kmirrord.statetopic.kafka.Problems;
-import io.kmirrord.statetopic.kafka.Topics;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
-import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
@@ -32,151 +26,105 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 /**
  * Accesses topic or group configs through Kafka's Admin client, in batches.
  *
- * @param admin created or supplied for each request; not closed here
+ * @param cluster created or supplied for each request; not closed here
  * @param type of the resources
  * @param overridden whether to read the defaults that a resource overrides, which almost doubles each response; otherwise they are empty
  */
-public record AdminConfigs(Supplier<CompletableFuture<Admin>> admin, ConfigResource.Type type, boolean overridden)
-        implements ClusterConfigs {
+public record AdminConfigs(Supplier<Cluster> cluster, ConfigResource.Type type, boolean overridden) implements ClusterConfigs {
     private static final int AT_ONCE = 200;
     private static final Set<ConfigEntry.ConfigSource> OWN =
             Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
 
     /** For topics. */
-    public AdminConfigs(Supplier<CompletableFuture<Admin>> admin) {
-        this(admin, ConfigResource.Type.TOPIC, true);
+    public AdminConfigs(Supplier<Cluster> cluster) {
+        this(cluster, ConfigResource.Type.TOPIC, true);
     }
 
     @Override
-    public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
-        return inParts(
-                List.copyOf(topics), new HashMap<>(), some -> admin.get().thenCompose(made -> describe(made, some)));
+    public Map<String, ConfigAnswer> read(Set<String> topics) {
+        Map<String, ConfigAnswer> answers = new HashMap<>();
+        for (List<String> some : Cluster.parts(topics, AT_ONCE)) {
+            Cluster client = cluster.get();
+            List<ConfigResource> resources =
+                    some.stream().map(topic -> new ConfigResource(type, topic)).toList();
+            Results<ConfigResource, Config> read = client.each(
+                    "reading configs",
+                    client.admin()
+                            .describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(overridden))
+                            .values());
+            read.found().forEach((topic, config) -> answers.put(topic.name(), new ConfigAnswer(configs(config), null)));
+            read.failed()
+                    .forEach((topic, problem) -> answers.put(topic.name(), new ConfigAnswer(null, refusal(problem))));
+        }
+        return answers;
     }
 
     @Override
-    public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
-        return inParts(
-                List.copyOf(changes.keySet()),
-                new HashMap<>(),
-                some -> admin.get().thenCompose(made -> safely(made, some, changes)));
+    public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
+        Map<String, ConfigRefusal> refused = new HashMap<>();
+        for (List<Map.Entry<String, ConfigChange>> some : Cluster.parts(changes.entrySet(), AT_ONCE)) {
+            Cluster client = cluster.get();
+            refused.putAll(harmful(client, some));
+            Map<ConfigResource, Collection<AlterConfigOp>> wanted = some.stream()
+                    .filter(change -> !refused.containsKey(change.getKey()))
+                    .collect(Collectors.toMap(
+                            change -> new ConfigResource(type, change.getKey()),
+                            change -> operations(change.getValue())));
+            client.each(
+                            "changing configs",
+                            client.admin().incrementalAlterConfigs(wanted).values())
+                    .failed()
+                    .forEach((topic, problem) -> refused.put(topic.name(), refusal(problem)));
+        }
+        return refused;
     }
 
     /**
-     * Omits harmful changes: each change of min.insync.replicas makes the controller forget which replicas may lead a partition that has
+     * Finds harmful changes: each change of min.insync.replicas makes the controller forget which replicas may lead a partition that has
      * none in sync (KIP-966), and it would stay without a leader permanently.
      */
-    private CompletableFuture<Map<String, ConfigRefusal>> safely(
-            Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
-        Set<String> delicate = topics.stream()
-                .filter(topic -> Objects.requireNonNull(changes.get(topic)).concerns(MinInSyncRules.KEY))
-                .collect(Collectors.toSet());
-        if (delicate.isEmpty()) {
-            return change(admin, topics, changes);
-        }
-        return Topics.describeEach(admin, delicate, new DescribeTopicsOptions()).thenCompose(described -> {
-            Map<String, ConfigRefusal> held = new HashMap<>();
-            described
-                    .failed()
-                    .forEach((topic, problem) -> held.put(
-                            topic,
-                            new ConfigRefusal(
-                                    ConfigRefusal.Kind.NOT_NOW,
-                                    MinInSyncRules.KEY + " is not changed while the topic's leaders are unknown: "
-                                            + Problems.text(problem))));
-            described.found().values().stream()
-                    .filter(topic -> topic.partitions().stream().anyMatch(partition -> partition.leader() == null))
-                    .forEach(topic -> held.put(
-                            topic.name(),
-                            new ConfigRefusal(
-                                    ConfigRefusal.Kind.NOT_NOW,
-                                    MinInSyncRules.KEY
-                                            + " is changed once every partition of the topic has a leader")));
-            List<String> rest =
-                    topics.stream().filter(topic -> !held.containsKey(topic)).toList();
-            return change(admin, rest, changes).thenApply(refused -> {
-                held.putAll(refused);
-                return held;
-            });
-        });
+    private static Map<String, ConfigRefusal> harmful(Cluster client, List<Map.Entry<String, ConfigChange>> changes) {
+        Results<String, TopicDescription> described = client.topics(changes.stream()
+                .filter(change -> change.getValue().concerns(MinInSyncRules.KEY))
+                .map(Map.Entry::getKey)
+                .toList());
+        Map<String, ConfigRefusal> held = new HashMap<>();
+        described
+                .failed()
+                .forEach((topic, problem) -> held.put(
+                        topic,
+                        notNow("is not changed while the topic's leaders are unknown: " + Problems.text(problem))));
+        described.found().values().stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(partition -> partition.leader() == null))
+                .forEach(topic ->
+                        held.put(topic.name(), notNow("is changed once every partition of the topic has a leader")));
+        return held;
     }
 
-    /** Sends the requests sequentially. */
-    private static <V> CompletableFuture<Map<String, V>> inParts(
-            List<String> topics, Map<String, V> sum, Function<List<String>, CompletableFuture<Map<String, V>>> ask) {
-        if (topics.isEmpty()) {
-            return CompletableFuture.completedFuture(sum);
-        }
-        int end = Math.min(AT_ONCE, topics.size());
-        return ask.apply(topics.subList(0, end)).thenCompose(some -> {
-            sum.putAll(some);
-            return inParts(topics.subList(end, topics.size()), sum, ask);
-        });
+    private static ConfigRefusal notNow(String why) {
+        return new ConfigRefusal(ConfigRefusal.Kind.NOT_NOW, MinInSyncRules.KEY + " " + why);
     }
 
-    private CompletableFuture<Map<String, ConfigAnswer>> describe(Admin admin, List<String> topics) {
-        Map<ConfigResource, KafkaFuture<Config>> requested = admin.describeConfigs(
-                        resources(topics), new DescribeConfigsOptions().includeSynonyms(overridden))
-                .values();
-        return answers(
-                requested,
-                config -> Optional.of(new ConfigAnswer(configs(config), null)),
-                refusal -> new ConfigAnswer(null, refusal));
+    private static List<AlterConfigOp> operations(ConfigChange change) {
+        List<AlterConfigOp> operations = new ArrayList<>();
+        change.set()
+                .forEach((key, value) ->
+                        operations.add(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+        change.removed()
+                .forEach(key ->
+                        operations.add(new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
+        return operations;
     }
 
-    private CompletableFuture<Map<String, ConfigRefusal>> change(
-            Admin admin, List<String> topics, Map<String, ConfigChange> changes) {
-        Map<ConfigResource, Collection<AlterConfigOp>> wanted = new HashMap<>();
-        resources(topics).forEach(resource -> {
-            ConfigChange change = changes.get(resource.name());
-            List<AlterConfigOp> operations = new ArrayList<>();
-            if (change != null) {
-                change.set()
-                        .forEach((key, value) -> operations.add(
-                                new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
-                change.removed()
-                        .forEach(key -> operations.add(
-                                new AlterConfigOp(new ConfigEntry(key, ""), AlterConfigOp.OpType.DELETE)));
-            }
-            wanted.put(resource, operations);
-        });
-        return answers(admin.incrementalAlterConfigs(wanted).values(), done -> Optional.empty(), refusal -> refusal);
-    }
-
-    private List<ConfigResource> resources(List<String> topics) {
-        return topics.stream().map(topic -> new ConfigResource(type, topic)).toList();
-    }
-
-    /** Waits for all results; an error that is not specific to a topic fails the whole call. */
-    private static <T, V> CompletableFuture<Map<String, V>> answers(
-            Map<ConfigResource, KafkaFuture<T>> requested,
-            Function<T, Optional<V>> answered,
-            Function<ConfigRefusal, V> refused) {
-        Map<String, CompletableFuture<Optional<V>>> answers = new HashMap<>();
-        requested.forEach((resource, future) ->
-                answers.put(resource.name(), Answers.future(future).handle((value, problem) -> {
-                    if (problem == null) {
-                        return answered.apply(value);
-                    }
-                    Throwable cause = Problems.unwrap(problem);
-                    ConfigRefusal.Kind kind = kind(cause).orElseThrow(() -> new CompletionException(cause));
-                    return Optional.of(refused.apply(new ConfigRefusal(kind, Problems.text(cause))));
-                })));
-        return CompletableFuture.allOf(answers.values().toArray(new CompletableFuture<?>[0]))
-                .thenApply(nothing -> {
-                    Map<String, V> found = new HashMap<>();
-                    answers.forEach((topic, answer) -> answer.join().ifPresent(value -> found.put(topic, value)));
-                    return found;
-                });
-    }
-
-    private static Optional<ConfigRefusal.Kind> kind(Throwable cause) {
-        if (cause instanceof AuthorizationException) {
-            return Optional.of(ConfigRefusal.Kind.DENIED);
-        }
-        if (cause instanceof UnknownTopicOrPartitionException || cause instanceof InvalidTopicException) {
-            return Optional.of(ConfigRefusal.Kind.MISSING);
-        }
-        return Problems.isOfOneItem(cause) ? Optional.of(ConfigRefusal.Kind.INVALID) : Optional.empty();
+    /** An error that is not specific to a topic fails the whole call. */
+    private static ConfigRefusal refusal(Throwable cause) {
+        ConfigRefusal.Kind kind = switch (cause) {
+            case AuthorizationException _ -> ConfigRefusal.Kind.DENIED;
+            case UnknownTopicOrPartitionException _, InvalidTopicException _ -> ConfigRefusal.Kind.MISSING;
+            case Throwable _ when Problems.isOfOneItem(cause) -> ConfigRefusal.Kind.INVALID;
+            default -> throw Calls.failure("accessing configs", cause);
+        };
+        return new ConfigRefusal(kind, Problems.text(cause));
     }
 
     private static TopicConfigs configs(Config config) {

@@ -3,18 +3,17 @@ package io.kmirrord.daemon.sync.configs;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
-/** Topic configs of one cluster. Thread-safe; does not block. Fails as a whole if the cluster does not respond. */
+/** Topic configs of one cluster. Thread-safe; blocks. Fails as a whole if the cluster does not respond. */
 public interface ClusterConfigs {
 
     /** Requests the configs of topics; the result has an entry for each. */
-    CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics);
+    Map<String, ConfigAnswer> read(Set<String> topics);
 
     /**
      * Changes configs, atomically per topic. Idempotent.
      *
      * @return why topics were not changed; those that were are left out
      */
-    CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes);
+    Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes);
 }

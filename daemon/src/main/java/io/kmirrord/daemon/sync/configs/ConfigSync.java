@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,8 +60,8 @@ public final class ConfigSync {
             Supplier<? extends ClusterConfigs> source,
             Function<Map<String, UUID>, Map<String, FormerMirror>> formerMirrors,
             ClusterConfigs destination,
-            Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds,
-            Function<Set<String>, CompletableFuture<Map<String, ReplicaViews>>> replicas,
+            Function<Set<String>, Map<String, UUID>> topicIds,
+            Function<Set<String>, Map<String, ReplicaViews>> replicas,
             UnaryOperator<Set<String>> complete) {
         this.state = state;
         this.source = source;
@@ -143,7 +140,7 @@ public final class ConfigSync {
         Map<String, ConfigAnswer> there = new HashMap<>();
         if (!requested.isEmpty()) {
             ClusterConfigs present = source.get();
-            there.putAll(await(() -> present.read(requested)));
+            there.putAll(present.read(requested));
         }
         return ConfigRound.of(
                 adopt(facts, settings, here, there), settings, here, there, writes.refused(), state.nowMs());

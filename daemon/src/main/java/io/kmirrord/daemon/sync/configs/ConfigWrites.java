@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.view.ConfigDrift;
@@ -19,7 +17,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -37,14 +34,14 @@ final class ConfigWrites {
     private final MirrorState state;
     private final ClusterConfigs destination;
     private final DriftWatch drift;
-    private final Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds;
+    private final Function<Set<String>, Map<String, UUID>> topicIds;
     private final Map<String, Map<String, RefusedValue>> refused = new HashMap<>();
 
     ConfigWrites(
             MirrorState state,
             ClusterConfigs destination,
             DriftWatch drift,
-            Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds) {
+            Function<Set<String>, Map<String, UUID>> topicIds) {
         this.state = state;
         this.drift = drift;
         this.destination = destination;
@@ -117,7 +114,7 @@ final class ConfigWrites {
 
     /** A topic that was stopped since the check belongs to its clients, and a recreated topic does not belong to the mirror. */
     void removeOthers(ConfigFacts before, Map<String, ConfigChange> changes) {
-        Map<String, UUID> ids = await(() -> topicIds.apply(Set.copyOf(changes.keySet())));
+        Map<String, UUID> ids = topicIds.apply(Set.copyOf(changes.keySet()));
         ConfigFacts now = facts();
         changes.keySet().removeIf(topic -> {
             ConfigFacts.Topic known = before.topics().get(topic);
@@ -131,7 +128,7 @@ final class ConfigWrites {
         if (changes.isEmpty()) {
             return;
         }
-        Map<String, ConfigRefusal> answers = await(() -> destination.alter(changes));
+        Map<String, ConfigRefusal> answers = destination.alter(changes);
         Map<String, NavigableMap<String, ConfigChange>> singly = new TreeMap<>();
         changes.forEach((topic, change) -> {
             ConfigRefusal refusal = answers.get(topic);
@@ -174,7 +171,7 @@ final class ConfigWrites {
                 }
             });
             left.values().removeIf(Map::isEmpty);
-            Map<String, ConfigRefusal> answers = await(() -> destination.alter(next));
+            Map<String, ConfigRefusal> answers = destination.alter(next);
             next.forEach((topic, change) -> {
                 ConfigRefusal refusal = answers.get(topic);
                 if (refusal == null) {

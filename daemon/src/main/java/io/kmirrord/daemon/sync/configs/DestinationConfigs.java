@@ -4,7 +4,6 @@ package io.kmirrord.daemon.sync.configs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +17,11 @@ public record DestinationConfigs(ClusterConfigs cluster, String plainTopic) impl
     private static final String KEY = TopicConfig.RETENTION_MS_CONFIG;
 
     @Override
-    public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
-        return cluster.read(topics)
-                .thenCompose(answers -> answers.values().stream().anyMatch(DestinationConfigs::lacksDefault)
-                        ? cluster.read(Set.of(plainTopic)).thenApply(plain -> completed(answers, plain.get(plainTopic)))
-                        : CompletableFuture.completedFuture(answers));
+    public Map<String, ConfigAnswer> read(Set<String> topics) {
+        Map<String, ConfigAnswer> answers = cluster.read(topics);
+        return answers.values().stream().anyMatch(DestinationConfigs::lacksDefault)
+                ? completed(answers, cluster.read(Set.of(plainTopic)).get(plainTopic))
+                : answers;
     }
 
     private static boolean lacksDefault(ConfigAnswer answer) {
@@ -51,7 +50,7 @@ public record DestinationConfigs(ClusterConfigs cluster, String plainTopic) impl
     }
 
     @Override
-    public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
+    public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
         return cluster.alter(changes);
     }
 }

@@ -128,8 +128,7 @@ public final class DriftWatch {
         if (state.nowMs() > replacedUntilMs) {
             replaced.clear();
         }
-        Map<String, ConfigAnswer> here =
-                await(() -> destination.read(facts.topics().keySet()));
+        Map<String, ConfigAnswer> here = destination.read(facts.topics().keySet());
         List<Skipped> items = new ArrayList<>();
         Map<String, ConfigDrift> drifts = new HashMap<>();
         Set<String> defaults = facts.reportedDefaults();

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.RemovalDelay;
 import io.kmirrord.statemachine.assessment.SyncReason;
@@ -71,7 +69,7 @@ public final class GroupConfigSync {
     }
 
     private List<Skipped> sync(ClusterConfigs source, Set<String> groups, RemovalDelay delay, long nowMs) {
-        Map<String, ConfigAnswer> there = await(() -> source.read(groups));
+        Map<String, ConfigAnswer> there = source.read(groups);
         Map<String, List<Skipped>> problems = new TreeMap<>();
         Map<String, Map<String, String>> wanted = new TreeMap<>();
         there.forEach((group, answer) -> {
@@ -86,7 +84,7 @@ public final class GroupConfigSync {
         relevant.removeIf(group ->
                 wanted.getOrDefault(group, Map.of()).isEmpty() && before(group).isEmpty());
         Map<String, ConfigChange> changes = new TreeMap<>();
-        await(() -> destination.read(relevant)).forEach((group, answer) -> {
+        destination.read(relevant).forEach((group, answer) -> {
             if (answer.configs() != null) {
                 changes.put(
                         group,
@@ -141,7 +139,7 @@ public final class GroupConfigSync {
     /** Retries a rejected change key by key, so that one invalid value does not block the others. */
     private Map<String, List<Skipped>> alter(Map<String, ConfigChange> changes) {
         Map<String, List<Skipped>> problems = new HashMap<>();
-        Map<String, ConfigRefusal> refusals = changes.isEmpty() ? Map.of() : await(() -> destination.alter(changes));
+        Map<String, ConfigRefusal> refusals = changes.isEmpty() ? Map.of() : destination.alter(changes);
         changes.forEach((group, change) -> {
             ConfigRefusal refusal = refusals.get(group);
             if (refusal == null) {
@@ -154,7 +152,8 @@ public final class GroupConfigSync {
                 problems.put(group, List.of(rejected(group, refusal)));
             } else {
                 change.singly()
-                        .forEach((key, single) -> await(() -> destination.alter(Map.of(group, single)))
+                        .forEach((key, single) -> destination
+                                .alter(Map.of(group, single))
                                 .forEach((same, again) -> problems.computeIfAbsent(group, name -> new ArrayList<>())
                                         .add(rejected(group + " " + key, again))));
             }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.view.RecordValue;
@@ -12,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +21,7 @@ import org.slf4j.LoggerFactory;
 record LeftoverRepair(
         MirrorState state,
         ClusterConfigs destination,
-        Function<Set<String>, CompletableFuture<Map<String, ReplicaViews>>> replicas,
+        Function<Set<String>, Map<String, ReplicaViews>> replicas,
         ReplicaDrift drift,
         ConfigWrites writes) {
     private static final Logger LOG = LoggerFactory.getLogger(LeftoverRepair.class);
@@ -37,7 +34,7 @@ record LeftoverRepair(
             return false;
         }
         Map<String, ConfigChange> defaults = new TreeMap<>();
-        await(() -> replicas.apply(suspects))
+        replicas.apply(suspects)
                 .forEach((name, views) -> defaults.put(
                         name, new ConfigChange(ReplicaDrift.removable(topic(facts, name), views, settings), Set.of())));
         defaults.values().removeIf(ConfigChange::isEmpty);
@@ -97,7 +94,7 @@ record LeftoverRepair(
 
     /** Removes the rejected changes from the map. The next round retries them. */
     private void alter(Map<String, ConfigChange> changes) {
-        await(() -> destination.alter(changes)).forEach((name, rejection) -> {
+        destination.alter(changes).forEach((name, rejection) -> {
             changes.remove(name);
             LOG.warn(
                     "mirror {}: topic {}: cannot remove the configs of a deleted topic of the same name: {}",

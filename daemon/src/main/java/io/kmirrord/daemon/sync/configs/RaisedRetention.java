@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.SourceClosedException;
@@ -46,7 +44,8 @@ public record RaisedRetention(
                     Calls.again(SourceClosedException.class, () -> changes(topics, settings));
             if (!changes.isEmpty()) {
                 LOG.info("mirror {}: raising the retention before the start: {}", mirror, changes);
-                await(() -> destination.alter(changes))
+                destination
+                        .alter(changes)
                         .forEach((topic, refusal) -> LOG.warn(
                                 "mirror {}: cannot raise the retention of topic {}: {}",
                                 mirror,
@@ -85,7 +84,7 @@ public record RaisedRetention(
 
     private static Map<String, TopicConfigs> read(ClusterConfigs cluster, Set<String> topics) {
         Map<String, TopicConfigs> found = new HashMap<>();
-        await(() -> cluster.read(topics)).forEach((topic, answer) -> {
+        cluster.read(topics).forEach((topic, answer) -> {
             if (answer.configs() != null) {
                 found.put(topic, answer.configs());
             }

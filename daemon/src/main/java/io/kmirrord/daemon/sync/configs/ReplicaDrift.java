@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.configs;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.MirrorSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,7 +64,7 @@ public final class ReplicaDrift {
         Result first = read(facts().topics().keySet(), replicas, watched);
         Result result = first;
         if (!first.dissents().isEmpty()) {
-            await(() -> new CompletableFuture<Boolean>().completeOnTimeout(true, REPLAY_MS, TimeUnit.MILLISECONDS));
+            Calls.pause(Duration.ofMillis(REPLAY_MS));
             result = read(first.dissents().keySet(), replicas, watched);
             result.unread().addAll(first.unread());
         }

@@ -5,7 +5,6 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads the topic configs of a source as Apache Kafka 4 expresses them. Other implementations, and earlier versions, report values that
@@ -60,22 +59,20 @@ public record SourceValues(ClusterConfigs source) implements ClusterConfigs {
             Map.of(ConfigValues.CLEANUP, "", "compression.type", "uncompressed");
 
     @Override
-    public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
-        return source.read(topics).thenApply(responses -> {
-            Map<String, ConfigAnswer> translated = new HashMap<>(responses);
-            translated.replaceAll((topic, response) -> {
-                TopicConfigs configs = response.configs();
-                return configs == null
-                        ? response
-                        : new ConfigAnswer(
-                                new TopicConfigs(translated(configs.own()), translated(configs.inherited())), null);
-            });
-            return translated;
+    public Map<String, ConfigAnswer> read(Set<String> topics) {
+        Map<String, ConfigAnswer> translated = new HashMap<>(source.read(topics));
+        translated.replaceAll((topic, response) -> {
+            TopicConfigs configs = response.configs();
+            return configs == null
+                    ? response
+                    : new ConfigAnswer(
+                            new TopicConfigs(translated(configs.own()), translated(configs.inherited())), null);
         });
+        return translated;
     }
 
     @Override
-    public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
+    public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
         return source.alter(changes);
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.diff;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.ConfigValues;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -38,16 +36,14 @@ public final class GroupConfigComparison {
         List<Difference> differences = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
         for (Sides sides : types) {
-            GroupList list = await(() -> sides.source().list(scope));
+            GroupList list = sides.source().list(scope);
             Set<String> candidates = new HashSet<>(scope.of(list));
             candidates.retainAll(list.configurable());
-            GroupOffsets offsets = await(() -> sides.source().offsets(candidates));
+            GroupOffsets offsets = sides.source().offsets(candidates);
             Set<String> groups = new TreeSet<>(offsets.in(partitions::contains));
             groups.addAll(offsets.failed().keySet());
-            Map<String, ConfigAnswer> there =
-                    await(() -> sides.source().configs().read(groups));
-            Map<String, ConfigAnswer> here =
-                    await(() -> sides.destination().configs().read(groups));
+            Map<String, ConfigAnswer> there = sides.source().configs().read(groups);
+            Map<String, ConfigAnswer> here = sides.destination().configs().read(groups);
             unread(Side.SOURCE, there).ifPresent(unread::add);
             unread(Side.DESTINATION, here).ifPresent(unread::add);
             groups.forEach(group -> differences.addAll(compare(group, configs(there, group), configs(here, group))));

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.diff;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.sync.groups.GroupList;
@@ -29,8 +27,8 @@ public record GroupReading(GroupList list, GroupOffsets offsets) {
 
     /** Requests a cluster's groups, and then their offsets; blocks. */
     public static GroupReading of(ClusterGroups cluster, GroupScope scope) {
-        GroupList list = await(() -> cluster.list(scope));
-        return new GroupReading(list, await(() -> cluster.offsets(scope.of(list))));
+        GroupList list = cluster.list(scope);
+        return new GroupReading(list, cluster.offsets(scope.of(list)));
     }
 
     /** Compares both sides; a group that one of them could not describe is not compared. */

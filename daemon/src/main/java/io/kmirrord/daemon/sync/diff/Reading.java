@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.diff;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.diff.Side;
 import io.kmirrord.statemachine.diff.Subject;
 import io.kmirrord.statemachine.diff.Unread;
-import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,18 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param problem without the future's wrapper exceptions
  */
 public record Reading<T>(@Nullable T value, @Nullable Throwable problem) {
-    private static final String THREAD = "kmirrord-diff";
 
     /**
-     * Runs a query on its own thread, and waits for a limited time; never fails. A request in flight is not cancelled after that.
+     * Runs a query for a limited time; never fails.
      *
      * @param question may block
      */
     public static <T> Reading<T> of(Supplier<T> question, Duration atMost) {
         try {
-            T value = await(() -> CompletableFuture.supplyAsync(question, task -> Threads.start(THREAD, task))
-                    .orTimeout(atMost.toNanos(), TimeUnit.NANOSECONDS));
-            return new Reading<>(value, null);
+            return new Reading<>(Calls.within(atMost, question), null);
         } catch (NoAnswerException e) {
             return new Reading<>(null, e.reason());
         }

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.sync.groups.Responses.gather;
 import static org.apache.kafka.common.GroupType.CLASSIC;
 
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.configs.AdminConfigs;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Results;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
-import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,25 +21,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsResult;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -47,7 +47,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -55,7 +54,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Reads groups through Kafka's Admin client, which queries every coordinator. */
 public final class AdminGroups implements ClusterGroups {
-    private static final int RANGES_TIMEOUT_MS = 5_000;
+    private static final Duration SHORT = Duration.ofSeconds(5);
     private static final int DEFAULT_OFFSETS_PARTITIONS = 50;
     private static final int BATCHED_PROBES = 200;
 
@@ -64,7 +63,7 @@ public final class AdminGroups implements ClusterGroups {
 
     private final GroupType type;
     private final Role role;
-    private final Supplier<CompletableFuture<Admin>> admin;
+    private final Supplier<Cluster> cluster;
     /**
      * True if groups are requested together. Brokers before 3.0 serve one group per request, and Kafka's client then requests them
      * sequentially with a back-off in between, which always times out for many groups. Brokers that report types are new enough.
@@ -78,79 +77,79 @@ public final class AdminGroups implements ClusterGroups {
     /**
      * @param type of the groups
      * @param role of the client on its cluster
-     * @param admin created or supplied for each request; not closed here
+     * @param cluster created or supplied for each request; not closed here
      */
-    public AdminGroups(GroupType type, Role role, Supplier<CompletableFuture<Admin>> admin) {
+    public AdminGroups(GroupType type, Role role, Supplier<Cluster> cluster) {
         this.type = type;
         this.role = role;
-        this.admin = admin;
+        this.cluster = cluster;
     }
 
     @Override
-    public CompletableFuture<GroupList> list(GroupScope scope) {
-        return admin.get().thenCompose(made -> {
-            Listing listing = new Listing(made);
-            if (type == GroupType.CONSUMER) {
-                return evidence.list(listing, scope);
-            }
-            // Brokers that report no types have no share groups. A missing permission is the same for both types, and
-            // is reported with the consumer groups.
-            return together
-                    ? evidence.list(listing, scope).thenApply(list -> list.withDoubts(list.problems(), List.of()))
-                    : listing.list();
-        });
+    public GroupList list(GroupScope scope) {
+        Listing listing = new Listing(cluster.get());
+        if (type == GroupType.CONSUMER) {
+            return evidence.list(listing, scope);
+        }
+        // Brokers that report no types have no share groups. A missing permission is the same for both types, and
+        // is reported with the consumer groups.
+        if (!together) {
+            return listing.list();
+        }
+        GroupList list = evidence.list(listing, scope);
+        return list.withDoubts(list.problems(), List.of());
     }
 
     /** The requests of one listing. */
-    private final class Listing implements ListingEvidence.Cluster {
-        private final Admin client;
+    private final class Listing implements ListingEvidence.Requests {
+        private final Cluster client;
         private final boolean batched = typed;
 
-        Listing(Admin client) {
+        Listing(Cluster client) {
             this.client = client;
         }
 
         @Override
-        public CompletableFuture<GroupList> list() {
-            ListGroupsResult requested = client.listGroups();
-            return Answers.future(requested.valid())
-                    .thenCombine(Answers.future(requested.errors()), (groups, errors) -> {
-                        Map<String, GroupList.Kind> kinds = new HashMap<>();
-                        groups.forEach(group -> kinds.put(group.groupId(), kind(type, group)));
-                        if (!groups.isEmpty()) {
-                            together = groups.stream()
-                                    .allMatch(group -> group.type().isPresent());
-                            typed = together;
-                        }
-                        List<String> problems = errors.stream()
-                                .map(problem -> String.valueOf(problem.getMessage()))
-                                .distinct()
-                                .toList();
-                        Set<String> configurable = groups.stream()
-                                .filter(group -> group.type().orElse(CLASSIC) != CLASSIC)
-                                .map(GroupListing::groupId)
-                                .collect(Collectors.toSet());
-                        Set<String> joined = groups.stream()
-                                .filter(group -> type == GroupType.CONSUMER && !group.isSimpleConsumerGroup())
-                                .map(GroupListing::groupId)
-                                .collect(Collectors.toSet());
-                        return new GroupList(kinds, problems, List.of(), configurable, joined);
-                    });
+        public GroupList list() {
+            ListGroupsResult requested = client.admin().listGroups();
+            Collection<GroupListing> groups = client.await("listing groups", requested.valid());
+            Map<String, GroupList.Kind> kinds = new HashMap<>();
+            groups.forEach(group -> kinds.put(group.groupId(), kind(type, group)));
+            if (!groups.isEmpty()) {
+                together = groups.stream().allMatch(group -> group.type().isPresent());
+                typed = together;
+            }
+            List<String> problems = client.await("listing groups", requested.errors()).stream()
+                    .map(problem -> String.valueOf(problem.getMessage()))
+                    .distinct()
+                    .toList();
+            Set<String> configurable = groups.stream()
+                    .filter(group -> group.type().orElse(CLASSIC) != CLASSIC)
+                    .map(GroupListing::groupId)
+                    .collect(Collectors.toSet());
+            Set<String> joined = groups.stream()
+                    .filter(group -> type == GroupType.CONSUMER && !group.isSimpleConsumerGroup())
+                    .map(GroupListing::groupId)
+                    .collect(Collectors.toSet());
+            return new GroupList(kinds, problems, List.of(), configurable, joined);
         }
 
         @Override
-        public CompletableFuture<Map<Integer, Integer>> leaders() {
-            return Answers.future(client.describeTopics(List.of(ListingEvidence.OFFSETS_TOPIC))
-                            .allTopicNames())
-                    .thenApply(topics -> topics.values().stream()
-                            .flatMap(topic -> topic.partitions().stream())
-                            .collect(Collectors.toMap(TopicPartitionInfo::partition, AdminGroups::leader)));
+        public Map<Integer, Integer> leaders() {
+            return client
+                    .call(
+                            "describing topics",
+                            admin -> admin.describeTopics(List.of(ListingEvidence.OFFSETS_TOPIC))
+                                    .allTopicNames())
+                    .values()
+                    .stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .collect(Collectors.toMap(TopicPartitionInfo::partition, AdminGroups::leader));
         }
 
         @Override
-        public CompletableFuture<GroupOffsets> probe(Set<String> groups) {
-            int timeoutMs = batched ? RANGES_TIMEOUT_MS : 2 * RANGES_TIMEOUT_MS;
-            return committed(client, groups, batched, new ListConsumerGroupOffsetsOptions().timeoutMs(timeoutMs));
+        public GroupOffsets probe(Set<String> groups) {
+            return committed(client.within(batched ? SHORT : SHORT.multipliedBy(2)), groups, batched);
         }
 
         @Override
@@ -159,48 +158,41 @@ public final class AdminGroups implements ClusterGroups {
         }
 
         @Override
-        public CompletableFuture<Boolean> describesCluster() {
-            DescribeClusterOptions options = new DescribeClusterOptions().includeAuthorizedOperations(true);
-            return Answers.future(client.describeCluster(options).authorizedOperations())
-                    .handle((operations, problem) -> {
-                        // Brokers before 2.3 do not report operations.
-                        if (problem != null && !(Problems.unwrap(problem) instanceof UnsupportedVersionException)) {
-                            throw new CompletionException(Problems.unwrap(problem));
-                        }
-                        return operations != null && operations.contains(AclOperation.DESCRIBE);
-                    });
+        public boolean describesCluster() {
+            // Brokers before 2.3 do not report operations.
+            return client.unless(UnsupportedVersionException.class::isInstance, Cluster::operations)
+                    .orElse(Set.of())
+                    .contains(AclOperation.DESCRIBE);
         }
     }
 
     @Override
-    public CompletableFuture<OffsetsLog> offsetsLog() {
+    public OffsetsLog offsetsLog() {
         if (evidence.isDenied()) {
-            return CompletableFuture.completedFuture(OffsetsLog.UNKNOWN);
+            return OffsetsLog.UNKNOWN;
         }
-        return admin.get()
-                .thenCompose(made -> new Listing(made).leaders().thenCompose(leaders -> offsetsLog(made, leaders)))
-                .exceptionally(problem -> {
-                    Throwable cause = Problems.unwrap(problem);
-                    if (cause instanceof UnknownTopicOrPartitionException) {
-                        return OffsetsLog.ABSENT;
-                    }
-                    if (Problems.isOfOneItem(cause)) {
-                        return OffsetsLog.UNKNOWN;
-                    }
-                    throw new CompletionException(cause);
-                });
+        try {
+            return offsetsLog(cluster.get());
+        } catch (NoAnswerException e) {
+            return switch (e.reason()) {
+                case UnknownTopicOrPartitionException _ -> OffsetsLog.ABSENT;
+                case Throwable cause when Problems.isOfOneItem(cause) -> OffsetsLog.UNKNOWN;
+                default -> throw e;
+            };
+        }
     }
 
-    private CompletableFuture<OffsetsLog> offsetsLog(Admin admin, Map<Integer, Integer> leaders) {
+    private OffsetsLog offsetsLog(Cluster client) {
+        Map<Integer, Integer> leaders = new Listing(client).leaders();
         Set<TopicPartition> led = leaders.entrySet().stream()
                 .filter(one -> one.getValue() >= 0)
                 .map(one -> new TopicPartition(ListingEvidence.OFFSETS_TOPIC, one.getKey()))
                 .collect(Collectors.toSet());
-        return offsets(admin, led, OffsetSpec.latest()).thenApply(found -> {
-            Map<Integer, Long> ends = new HashMap<>();
-            found.starts().forEach((partition, end) -> ends.put(partition.partition(), end));
-            return new OffsetsLog(leaders.size(), ends);
-        });
+        Map<Integer, Long> ends = new HashMap<>();
+        offsets(client, led, OffsetSpec.latest())
+                .starts()
+                .forEach((partition, end) -> ends.put(partition.partition(), end));
+        return new OffsetsLog(leaders.size(), ends);
     }
 
     private static int leader(TopicPartitionInfo partition) {
@@ -225,63 +217,50 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<GroupOffsets> offsets(Set<String> groups) {
+    public GroupOffsets offsets(Set<String> groups) {
         if (groups.isEmpty()) {
-            return CompletableFuture.completedFuture(new GroupOffsets(Map.of(), Map.of()));
+            return new GroupOffsets(Map.of(), Map.of());
         }
-        ListConsumerGroupOffsetsOptions options = new ListConsumerGroupOffsetsOptions()
-                .timeoutMs(evidence.isDegraded() && evidence.isDenied() && together ? 2 * RANGES_TIMEOUT_MS : null);
-        return admin.get()
-                .thenCompose(made -> evidence.withoutCoordinator(new Listing(made), groups)
-                        .thenCompose(lost -> {
-                            Set<String> others = new HashSet<>(groups);
-                            others.removeAll(lost);
-                            return (type == GroupType.SHARE
-                                            ? starts(others)
-                                            : committed(made, others, together, options))
-                                    .thenApply(read -> read.withFailed(lost, ListingEvidence.NO_COORDINATOR));
-                        }));
+        Cluster client = cluster.get();
+        boolean impatient = evidence.isDegraded() && evidence.isDenied() && together;
+        Set<String> lost = evidence.withoutCoordinator(new Listing(client), groups);
+        Set<String> others = new HashSet<>(groups);
+        others.removeAll(lost);
+        GroupOffsets read = type == GroupType.SHARE
+                ? starts(client, others)
+                : committed(impatient ? client.within(SHORT.multipliedBy(2)) : client, others, together);
+        return read.withFailed(lost, ListingEvidence.NO_COORDINATOR);
     }
 
-    private CompletableFuture<GroupOffsets> committed(
-            Admin admin, Set<String> groups, boolean batched, ListConsumerGroupOffsetsOptions options) {
-        Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
-        Failed failed = new Failed();
+    private GroupOffsets committed(Cluster client, Set<String> groups, boolean batched) {
+        Function<Set<String>, ListConsumerGroupOffsetsResult> request = some -> client.admin()
+                .listConsumerGroupOffsets(
+                        some.stream()
+                                .collect(Collectors.toMap(group -> group, _ -> new ListConsumerGroupOffsetsSpec())),
+                        client.timed(new ListConsumerGroupOffsetsOptions()));
         Map<String, ListConsumerGroupOffsetsResult> results =
-                batched ? AnswerLimit.inParts(groups, some -> requested(admin, some, options)) : new HashMap<>();
-        return gather(
+                batched ? AnswerLimit.inParts(groups, request) : new HashMap<>();
+        return offsets(
+                client.each(
+                        "reading group offsets",
                         groups,
-                        group -> Answers.future(
-                                results.computeIfAbsent(group, one -> requested(admin, Set.of(one), options))
-                                        .partitionsToOffsetAndMetadata(group)),
-                        (group, answer) -> offsets.put(group, committed(answer)),
-                        failed::add)
-                .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
+                        group -> results.computeIfAbsent(group, _ -> request.apply(Set.of(group)))
+                                .partitionsToOffsetAndMetadata(group)),
+                AdminGroups::committed);
     }
 
-    private static ListConsumerGroupOffsetsResult requested(
-            Admin admin, Set<String> groups, ListConsumerGroupOffsetsOptions options) {
-        Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
-        groups.forEach(group -> specs.put(group, new ListConsumerGroupOffsetsSpec()));
-        return admin.listConsumerGroupOffsets(specs, options);
-    }
-
-    private CompletableFuture<GroupOffsets> starts(Set<String> groups) {
-
-        Map<String, Map<TopicPartition, CommittedOffset>> offsets = new HashMap<>();
-        Failed failed = new Failed();
-        return admin.get()
-                .thenApply(made -> AnswerLimit.inParts(
+    private GroupOffsets starts(Cluster client, Set<String> groups) {
+        Map<String, ListShareGroupOffsetsResult> results = AnswerLimit.inParts(
+                groups,
+                some -> client.admin()
+                        .listShareGroupOffsets(some.stream()
+                                .collect(Collectors.toMap(group -> group, _ -> new ListShareGroupOffsetsSpec()))));
+        return offsets(
+                client.each(
+                        "reading share group offsets",
                         groups,
-                        some -> made.listShareGroupOffsets(some.stream()
-                                .collect(Collectors.toMap(group -> group, group -> new ListShareGroupOffsetsSpec())))))
-                .thenCompose(requested -> gather(
-                        groups,
-                        group -> Answers.future(
-                                Objects.requireNonNull(requested.get(group)).partitionsToOffsetInfo(group)),
-                        (group, answer) -> offsets.put(group, starts(answer)),
-                        failed::add))
-                .thenApply(nothing -> new GroupOffsets(offsets, failed.why, failed.denied));
+                        group -> Objects.requireNonNull(results.get(group)).partitionsToOffsetInfo(group)),
+                AdminGroups::starts);
     }
 
     /** Without the epochs, as none can be given when an offset is set. */
@@ -307,104 +286,84 @@ public final class AdminGroups implements ClusterGroups {
         return committed;
     }
 
-    /** Groups whose offsets could not be read. Confined to one thread at a time. */
-    private final class Failed {
-        final Map<String, String> why = new HashMap<>();
-        final Set<String> denied = new HashSet<>();
-
-        /** A deleted group has no committed offsets, which is a valid result. */
-        void add(String group, Throwable problem) {
+    /** A deleted group has no committed offsets, which is a valid result. */
+    private <T> GroupOffsets offsets(
+            Results<String, T> read, Function<T, Map<TopicPartition, CommittedOffset>> offsets) {
+        Map<String, String> failed = new HashMap<>();
+        Set<String> denied = new HashSet<>();
+        read.failed().forEach((group, problem) -> {
             String reported = String.valueOf(problem.getMessage());
             if (problem instanceof GroupAuthorizationException) {
                 denied.add(group);
                 // The daemon commits what differs, so DESCRIBE alone would only lead to the next denial. READ includes
                 // it.
                 Permission needed = role == Role.DAEMON ? Permission.READ_GROUPS : Permission.DESCRIBE_GROUPS;
-                why.put(group, reported + "; " + needed.on(group).advice(role));
+                failed.put(group, reported + "; " + needed.on(group).advice(role));
             } else if (!(problem instanceof GroupIdNotFoundException)) {
-                why.put(group, reported);
+                failed.put(group, reported);
             }
-        }
+        });
+        return new GroupOffsets(read.map(offsets), failed, denied);
     }
 
     @Override
-    public CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups) {
+    public Map<String, List<GroupMember>> members(Set<String> groups) {
         // A share group has a start offset in every partition that it reads.
         if (groups.isEmpty() || type == GroupType.SHARE) {
-            return CompletableFuture.completedFuture(Map.of());
+            return Map.of();
         }
-        Map<String, List<GroupMember>> members = new HashMap<>();
-        List<Throwable> failures = new ArrayList<>();
-        return admin.get()
-                .thenApply(made -> AnswerLimit.inParts(
-                        groups, some -> made.describeConsumerGroups(some).describedGroups()))
-                .thenCompose(requested -> gather(
+        Cluster client = cluster.get();
+        String what = "describing groups";
+        Map<String, KafkaFuture<ConsumerGroupDescription>> responses = new HashMap<>();
+        AnswerLimit.inParts(
                         groups,
-                        group -> Answers.future(Objects.requireNonNull(
-                                requested.getOrDefault(group, Map.of()).get(group))),
-                        (group, description) -> members.put(
-                                group,
-                                description.members().stream()
-                                        .map(member -> new GroupMember(
-                                                member.clientId(),
-                                                member.assignment().topicPartitions()))
-                                        .toList()),
-                        (group, problem) -> failures.add(problem)))
-                .thenApply(nothing -> {
-                    for (Throwable problem : failures) {
-                        if (problem instanceof RetriableException) {
-                            throw new CompletionException(problem);
-                        }
-                    }
-                    return members;
-                });
+                        some -> client.admin().describeConsumerGroups(some).describedGroups())
+                .forEach((group, part) -> responses.put(group, part.get(group)));
+        return client.require(what, client.each(what, responses), Problems::isSilence)
+                .map(group -> group.members().stream()
+                        .map(member -> new GroupMember(
+                                member.clientId(), member.assignment().topicPartitions()))
+                        .toList());
     }
 
     @Override
-    public CompletableFuture<Set<String>> topics() {
-        return admin.get().thenCompose(made -> Answers.future(made.listTopics().names()));
+    public Set<String> topics() {
+        return cluster.get().topicNames();
     }
 
     @Override
     public ClusterConfigs configs() {
-        return new AdminConfigs(admin, ConfigResource.Type.GROUP, true);
+        return new AdminConfigs(cluster, ConfigResource.Type.GROUP, true);
     }
 
     @Override
-    public CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions) {
+    public LogStarts logStarts(Set<TopicPartition> partitions) {
         return logStarts(partitions, OffsetSpec.earliest());
     }
 
     @Override
-    public CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions, long sinceMs) {
+    public LogStarts logStarts(Set<TopicPartition> partitions, long sinceMs) {
         return logStarts(partitions, OffsetSpec.forTimestamp(sinceMs));
     }
 
     @Override
-    public CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions) {
-        return admin.get()
-                .thenCompose(made -> offsets(made, partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED));
+    public LogStarts stableEnds(Set<TopicPartition> partitions) {
+        return offsets(cluster.get(), partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     }
 
-    private CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions, OffsetSpec spec) {
-        return partitions.isEmpty()
-                ? CompletableFuture.completedFuture(LogStarts.NONE)
-                : admin.get().thenCompose(made -> offsets(made, partitions, spec));
+    private LogStarts logStarts(Set<TopicPartition> partitions, OffsetSpec spec) {
+        return partitions.isEmpty() ? LogStarts.NONE : offsets(cluster.get(), partitions, spec);
     }
 
     @Override
-    public CompletableFuture<LogRanges> logs(Set<TopicPartition> partitions) {
+    public LogRanges logs(Set<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(new LogRanges(Map.of(), Map.of()));
+            return new LogRanges(Map.of(), Map.of());
         }
         // The start first: a range whose start is above its end is known to have moved in between.
-        return admin.get()
-                .thenCompose(made -> offsets(made, partitions, OffsetSpec.earliest())
-                        .thenCompose(low -> offsets(made, low.starts().keySet(), OffsetSpec.latest())
-                                .thenApply(high -> ranges(low, high))));
-    }
-
-    private static LogRanges ranges(LogStarts low, LogStarts high) {
+        Cluster client = cluster.get();
+        LogStarts low = offsets(client, partitions, OffsetSpec.earliest());
+        LogStarts high = offsets(client, low.starts().keySet(), OffsetSpec.latest());
         Map<TopicPartition, LogRange> ranges = new HashMap<>();
         high.starts().forEach((partition, end) -> {
             Long start = low.starts().get(partition);
@@ -418,42 +377,27 @@ public final class AdminGroups implements ClusterGroups {
     }
 
     @Override
-    public CompletableFuture<Duration> retention() {
-        return admin.get()
-                .thenCompose(made -> Answers.future(made.describeCluster().nodes())
-                        .thenCompose(nodes -> Answers.future(made.describeConfigs(List.of(new ConfigResource(
-                                        ConfigResource.Type.BROKER,
-                                        nodes.iterator().next().idString())))
-                                .all())))
-                .thenApply(configs -> configs.values().iterator().next())
-                .thenApply(config -> Duration.ofMinutes(
-                        Long.parseLong(config.get(RETENTION_MINUTES).value())))
-                .exceptionally(problem -> {
-                    if (Problems.unwrap(problem) instanceof AuthorizationException) {
-                        return DEFAULT_RETENTION;
-                    }
-                    throw new CompletionException(Problems.unwrap(problem));
-                });
+    public Duration retention() {
+        return cluster.get()
+                .unless(
+                        AuthorizationException.class::isInstance,
+                        client -> client.brokerConfig(
+                                client.brokers().iterator().next().id(), RETENTION_MINUTES))
+                .map(minutes -> Duration.ofMinutes(Long.parseLong(minutes)))
+                .orElse(DEFAULT_RETENTION);
     }
 
-    private CompletableFuture<LogStarts> offsets(Admin admin, Set<TopicPartition> partitions, OffsetSpec spec) {
-        return offsets(admin, partitions, spec, IsolationLevel.READ_UNCOMMITTED);
+    private LogStarts offsets(Cluster client, Set<TopicPartition> partitions, OffsetSpec spec) {
+        return offsets(client, partitions, spec, IsolationLevel.READ_UNCOMMITTED);
     }
 
-    private CompletableFuture<LogStarts> offsets(
-            Admin admin, Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
-        Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
-        partitions.forEach(partition -> specs.put(partition, spec));
-        ListOffsetsResult requested =
-                admin.listOffsets(specs, new ListOffsetsOptions(isolation).timeoutMs(RANGES_TIMEOUT_MS));
-        Map<TopicPartition, Long> offsets = new HashMap<>();
+    private LogStarts offsets(
+            Cluster client, Set<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+        Results<TopicPartition, ListOffsetsResultInfo> read =
+                client.within(SHORT).listOffsets(partitions, _ -> spec, isolation);
         Map<TopicPartition, String> failed = new HashMap<>();
-        return gather(
-                        partitions,
-                        partition -> Answers.future(requested.partitionResult(partition)),
-                        (partition, answer) -> offsets.put(partition, answer.offset()),
-                        (partition, problem) -> failed.put(partition, unread(partition, problem)))
-                .thenApply(nothing -> new LogStarts(offsets, failed));
+        read.failed().forEach((partition, problem) -> failed.put(partition, unread(partition, problem)));
+        return new LogStarts(read.map(ListOffsetsResultInfo::offset), failed);
     }
 
     /** Returns the same text for the same cause, because a report is written whenever its text changes. */
@@ -462,9 +406,10 @@ public final class AdminGroups implements ClusterGroups {
             return Problems.text(problem) + "; "
                     + Permission.DESCRIBE_TOPICS.on(partition.topic()).advice(role);
         }
-        String reported = problem instanceof TimeoutException
-                ? "no response within " + RANGES_TIMEOUT_MS / 1_000 + " s"
-                : Problems.text(problem);
+        String reported =
+                problem instanceof TimeoutException || problem instanceof java.util.concurrent.TimeoutException
+                        ? "no response within " + SHORT.toSeconds() + " s"
+                        : Problems.text(problem);
         return reported + "; check that the partition has a reachable leader";
     }
 }

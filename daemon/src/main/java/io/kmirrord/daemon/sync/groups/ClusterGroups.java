@@ -6,11 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads the consumer groups of a cluster, and the start and end offsets of its logs. Thread-safe; does not block. */
+/** Reads the consumer groups of a cluster, and the start and end offsets of its logs. Thread-safe; blocks. */
 public interface ClusterGroups {
 
     /**
@@ -18,56 +17,55 @@ public interface ClusterGroups {
      *
      * @param scope the groups for which the list says whether it is complete; it contains other groups too
      */
-    CompletableFuture<GroupList> list(GroupScope scope);
+    GroupList list(GroupScope scope);
 
-    CompletableFuture<GroupOffsets> offsets(Set<String> groups);
+    GroupOffsets offsets(Set<String> groups);
 
     /** Requests the end offsets of {@code __consumer_offsets}, which are unknown without DESCRIBE on that topic. */
-    CompletableFuture<OffsetsLog> offsetsLog();
+    OffsetsLog offsetsLog();
 
     /**
      * Requests the members of consumer groups. Groups that are not consumer groups, such as those of Kafka
      * Connect, and groups that our principal may not describe are left out.
      */
-    CompletableFuture<Map<String, List<GroupMember>>> members(Set<String> groups);
+    Map<String, List<GroupMember>> members(Set<String> groups);
 
     /** Requests the partitions that are assigned to the {@link #members} of each group. */
-    default CompletableFuture<Map<String, Set<TopicPartition>>> assignments(Set<String> groups) {
-        return members(groups)
-                .thenApply(found -> found.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey,
-                                group -> group.getValue().stream()
-                                        .flatMap(member -> member.assigned().stream())
-                                        .collect(Collectors.toSet()))));
+    default Map<String, Set<TopicPartition>> assignments(Set<String> groups) {
+        return members(groups).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        group -> group.getValue().stream()
+                                .flatMap(member -> member.assigned().stream())
+                                .collect(Collectors.toSet())));
     }
 
     /** Requests the names of the topics that our principal may describe, as the cluster's own clients see them: no prefix is applied. */
-    CompletableFuture<Set<String>> topics();
+    Set<String> topics();
 
     /** Returns the configs of groups, by group id. */
     ClusterConfigs configs();
 
     /** Requests log start offsets from the leaders; a leader that does not respond within a few seconds counts as failed. */
-    CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions);
+    LogStarts logStarts(Set<TopicPartition> partitions);
 
     /** Requests the offset of the first record that is not older than a time; -1 if there is none. */
-    CompletableFuture<LogStarts> logStarts(Set<TopicPartition> partitions, long sinceMs);
+    LogStarts logStarts(Set<TopicPartition> partitions, long sinceMs);
 
     /** Requests the leaders' last stable offsets: below them no transaction is open. */
-    CompletableFuture<LogStarts> stableEnds(Set<TopicPartition> partitions);
+    LogStarts stableEnds(Set<TopicPartition> partitions);
 
     /** Requests log start and end offsets from the leaders; a leader that does not respond within a few seconds counts as failed. */
-    CompletableFuture<LogRanges> logs(Set<TopicPartition> partitions);
+    LogRanges logs(Set<TopicPartition> partitions);
 
     /**
      * Requests how long the offsets of a group without members are retained after their commit; returns Kafka's default if access is
      * denied.
      */
-    CompletableFuture<Duration> retention();
+    Duration retention();
 
     /** The same as {@link #logs}, without those that failed. */
-    default CompletableFuture<Map<TopicPartition, LogRange>> ranges(Set<TopicPartition> partitions) {
-        return logs(partitions).thenApply(LogRanges::ranges);
+    default Map<TopicPartition, LogRange> ranges(Set<TopicPartition> partitions) {
+        return logs(partitions).ranges();
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.daemon.sync.groups.OffsetOrigins.Orphans;
 import io.kmirrord.statemachine.StateName;
@@ -46,7 +44,7 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
                 .toList();
         List<Orphans> confirmed = open.isEmpty() ? List.of() : confirm(planner, round, open);
         if (!confirmed.isEmpty()) {
-            OffsetsLog log = await(source::offsetsLog);
+            OffsetsLog log = source.offsetsLog();
             vanished.detect(found, confirmed, log);
             confirmed.stream().filter(one -> !vanished.keeps(one)).forEach(one -> follow(planner, one, log));
         }
@@ -80,11 +78,11 @@ record DeletedOffsets(GroupType type, ClusterGroups source, ClusterGroups destin
         Set<TopicPartition> partitions =
                 synced.stream().flatMap(one -> one.partitions().stream()).collect(Collectors.toSet());
         Set<String> groups = synced.stream().map(Orphans::group).collect(Collectors.toSet());
-        LogRanges ours = await(() -> destination.logs(partitions));
-        LogRanges theirs = await(() -> source.logs(partitions));
+        LogRanges ours = destination.logs(partitions);
+        LogRanges theirs = source.logs(partitions);
         // The first reading may have preceded a granted permission, or a consumer's commit on the destination.
-        GroupOffsets committed = await(() -> source.offsets(groups));
-        GroupOffsets present = await(() -> destination.offsets(groups));
+        GroupOffsets committed = source.offsets(groups);
+        GroupOffsets present = destination.offsets(groups);
         for (Orphans one : synced) {
             Optional<String> doubt = one.partitions().stream()
                     .sorted(PartitionMaps.BY_NAME)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.ReportWriter;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -81,7 +78,7 @@ public final class GroupSync implements AutoCloseable {
             MirrorState state,
             Supplier<? extends ClusterGroups> source,
             ClusterGroups destination,
-            Function<Set<String>, CompletableFuture<Map<String, UUID>>> topicIds,
+            Function<Set<String>, Map<String, UUID>> topicIds,
             ClusterConfigs configs,
             GroupCommits commits,
             GroupType type) {
@@ -156,7 +153,7 @@ public final class GroupSync implements AutoCloseable {
         }
     }
 
-    /** Releases the transactional id. Thread-safe; does not block. */
+    /** Releases the transactional id. Thread-safe; blocks. */
     @Override
     public void close() {
         parts.commits().close();
@@ -288,11 +285,10 @@ public final class GroupSync implements AutoCloseable {
     private Map<String, CommitRefusal> carryOut(GroupRound round, GroupPlan plan) {
         origins.sending(round, plan);
         locals.sending(plan);
-        Map<String, CommitRefusal> refused =
-                new HashMap<>(await(() -> parts.commits().commit(plan.commits())));
+        Map<String, CommitRefusal> refused = new HashMap<>(parts.commits().commit(plan.commits()));
         origins.committed(plan.commits(), refused.keySet());
         if (!plan.removals().isEmpty()) {
-            Map<String, CommitRefusal> kept = await(() -> parts.commits().remove(plan.removals()));
+            Map<String, CommitRefusal> kept = parts.commits().remove(plan.removals());
             origins.removed(plan.removals(), kept.keySet());
             plan.removals().keySet().stream()
                     .filter(group -> !kept.containsKey(group))
@@ -314,7 +310,7 @@ public final class GroupSync implements AutoCloseable {
         if (topics.isEmpty()) {
             return false;
         }
-        Map<String, UUID> here = await(() -> parts.topicIds().apply(Set.copyOf(topics)));
+        Map<String, UUID> here = parts.topicIds().apply(Set.copyOf(topics));
         MirrorState state = parts.state();
         Map<String, DesiredTopic> mirrored = state.read(view -> view.topics(state.mirror()));
         topics.removeIf(topic -> {
@@ -328,7 +324,7 @@ public final class GroupSync implements AutoCloseable {
     }
 
     private Ended begin() {
-        await(parts.commits()::begin);
+        parts.commits().begin();
         return attempt(false);
     }
 
@@ -339,20 +335,19 @@ public final class GroupSync implements AutoCloseable {
         Set<String> tracked = origins.groups();
         Set<String> synced = new HashSet<>(memory.groups());
         synced.addAll(tracked);
-        GroupList there = await(() -> source.list(scope));
-        OffsetsLog log =
-                there.isComplete() && !scope.of(there).isEmpty() ? await(source::offsetsLog) : OffsetsLog.UNKNOWN;
-        GroupOffsets committed = await(() -> source.offsets(GroupRound.atSource(scope, there, synced)));
-        GroupList local = await(() -> here.list(scope));
-        GroupOffsets present = await(() -> here.offsets(GroupRound.wanted(facts, scope, committed, local, tracked)));
+        GroupList there = source.list(scope);
+        OffsetsLog log = there.isComplete() && !scope.of(there).isEmpty() ? source.offsetsLog() : OffsetsLog.UNKNOWN;
+        GroupOffsets committed = source.offsets(GroupRound.atSource(scope, there, synced));
+        GroupList local = here.list(scope);
+        GroupOffsets present = here.offsets(GroupRound.wanted(facts, scope, committed, local, tracked));
         return new GroupRound(facts, scope, there, log, committed, local, present);
     }
 
     private GroupPlan plan(GroupRound round, ClusterGroups source, OffsetSnapshots.Released released) {
         memory.enter(round.facts());
         ClusterGroups here = parts.destination();
-        LogStarts starts = await(() -> here.logStarts(round.settled()));
-        LogRanges logs = await(() -> here.logs(round.needed(starts)));
+        LogStarts starts = here.logStarts(round.settled());
+        LogRanges logs = here.logs(round.needed(starts));
         LogStarts kept = new RetainedRecords(parts.configs())
                 .at(source, round.passed(logs), parts.state().nowMs());
         GroupPlanner planner = new GroupPlanner();
@@ -369,7 +364,7 @@ public final class GroupSync implements AutoCloseable {
         Set<String> active = new HashSet<>(round.active());
         active.retainAll(round.followed());
         try {
-            return await(() -> parts.destination().assignments(active));
+            return parts.destination().assignments(active);
         } catch (NoAnswerException e) {
             // One unavailable coordinator must not keep the other groups from being synced.
             LOG.debug(

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.Desired;
@@ -68,18 +66,17 @@ final class GroupsAtGap {
     }
 
     private Map<String, CommitRefusal> move(GroupScope scope) {
-        Set<String> idle =
-                StopRound.wanted(scope, await(() -> parts.destination().list(scope)));
+        Set<String> idle = StopRound.wanted(scope, parts.destination().list(scope));
         Map<String, Map<TopicPartition, OffsetAndMetadata>> moves = moves(idle);
         if (moves.isEmpty()) {
             return new HashMap<>();
         }
-        await(parts.commits()::begin);
+        parts.commits().begin();
         // Decides again inside the transaction: a consumer may have committed, or the topic may have started again.
-        return new HashMap<>(await(() -> parts.commits().commitIf(moves, groups -> {
+        return new HashMap<>(parts.commits().commitIf(moves, groups -> {
             Map<String, Map<TopicPartition, OffsetAndMetadata>> again = moves(groups);
             return groups.stream().allMatch(group -> Objects.equals(again.get(group), moves.get(group)));
-        })));
+        }));
     }
 
     private Map<String, Map<TopicPartition, OffsetAndMetadata>> moves(Set<String> groups) {
@@ -89,7 +86,7 @@ final class GroupsAtGap {
         }
         Map<TopicPartition, Gap> gaps =
                 parts.state().read(view -> gaps(view, parts.state().mirror()));
-        GroupOffsets present = await(() -> parts.destination().offsets(groups));
+        GroupOffsets present = parts.destination().offsets(groups);
         Set<TopicPartition> wanted = present.offsets().values().stream()
                 .flatMap(offsets -> offsets.entrySet().stream())
                 .filter(one -> isBefore(gaps.get(one.getKey()), one.getValue()))
@@ -98,9 +95,9 @@ final class GroupsAtGap {
         if (wanted.isEmpty()) {
             return moves;
         }
-        Map<String, UUID> ids = await(() -> parts.topicIds()
-                .apply(wanted.stream().map(TopicPartition::topic).collect(Collectors.toSet())));
-        Map<TopicPartition, LogRange> ranges = await(() -> parts.destination().ranges(wanted));
+        Map<String, UUID> ids = parts.topicIds()
+                .apply(wanted.stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+        Map<TopicPartition, LogRange> ranges = parts.destination().ranges(wanted);
         present.offsets()
                 .forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
                     Gap gap = gaps.get(partition);

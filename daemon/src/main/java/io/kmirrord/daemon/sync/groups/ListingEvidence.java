@@ -2,13 +2,13 @@
 package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.bridge.timers.LongTimers;
+import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.utils.Utils;
 /**
  * Finds out whether a listing of groups is complete. ListGroups omits, without an error, the groups that the principal
  * cannot describe and those on a {@code __consumer_offsets} partition that has no leader. A request for one group does
- * fail in both cases, even if the group does not exist, so such requests serve as probes. Thread-safe; does not block.
+ * fail in both cases, even if the group does not exist, so such requests serve as probes. Thread-safe; blocks.
  */
 final class ListingEvidence {
     static final String OFFSETS_TOPIC = "__consumer_offsets";
@@ -40,21 +40,21 @@ final class ListingEvidence {
     private volatile boolean degraded;
 
     /** The requests that supply evidence. */
-    interface Cluster {
-        /** Returns the leader of each partition of the offsets topic, -1 for none; fails as Kafka's client does. */
-        CompletableFuture<Map<Integer, Integer>> leaders();
+    interface Requests {
+        /** Returns the leader of each partition of the offsets topic, -1 for none. */
+        Map<Integer, Integer> leaders();
 
         /** Requests the offsets of groups, with a short timeout. */
-        CompletableFuture<GroupOffsets> probe(Set<String> groups);
+        GroupOffsets probe(Set<String> groups);
 
         /** Returns how many probes are affordable; that many partitions are covered. */
         int probes();
 
         /** Returns whether the principal has DESCRIBE on the cluster, which lets it list all groups. */
-        CompletableFuture<Boolean> describesCluster();
+        boolean describesCluster();
 
         /** Lists groups; the result contains only the problems that brokers report. */
-        CompletableFuture<GroupList> list();
+        GroupList list();
     }
 
     private record Doubts(List<String> problems, List<String> hidden) {
@@ -76,11 +76,10 @@ final class ListingEvidence {
     }
 
     /** Lists groups. Probes come first: they wait for a leader, which would prove nothing about an earlier listing. */
-    CompletableFuture<GroupList> list(Cluster cluster, GroupScope scope) {
-        return listed(cluster, scope).thenApply(list -> {
-            degraded = !list.problems().isEmpty();
-            return list;
-        });
+    GroupList list(Requests cluster, GroupScope scope) {
+        GroupList list = listed(cluster, scope);
+        degraded = !list.problems().isEmpty();
+        return list;
     }
 
     /** Returns whether the last listing has found a coordinator to be unavailable. */
@@ -92,32 +91,32 @@ final class ListingEvidence {
      * Finds the groups whose partition of the offsets topic has no leader. Kafka's client looks for their coordinator until its timeout,
      * without a pause. Sends no request unless the last listing had problems, and finds none if the topic cannot be described.
      */
-    CompletableFuture<Set<String>> withoutCoordinator(Cluster cluster, Set<String> groups) {
-        if (!degraded || isDenied()) {
-            return CompletableFuture.completedFuture(Set.of());
+    Set<String> withoutCoordinator(Requests cluster, Set<String> groups) {
+        try {
+            Map<Integer, Integer> leaders = !degraded || isDenied() ? Map.of() : cluster.leaders();
+            return groups.stream()
+                    .filter(group -> !leaders.isEmpty()
+                            && leaders.getOrDefault(Utils.abs(group.hashCode()) % leaders.size(), 0) < 0)
+                    .collect(Collectors.toSet());
+        } catch (NoAnswerException _) {
+            return Set.of();
         }
-        return cluster.leaders()
-                .handle((leaders, failure) -> failure != null || leaders.isEmpty()
-                        ? Set.of()
-                        : groups.stream()
-                                .filter(group ->
-                                        leaders.getOrDefault(Utils.abs(group.hashCode()) % leaders.size(), 0) < 0)
-                                .collect(Collectors.toSet()));
     }
 
-    private CompletableFuture<GroupList> listed(Cluster cluster, GroupScope scope) {
+    private GroupList listed(Requests cluster, GroupScope scope) {
         if (isDenied()) {
             return withoutLeaders(cluster, scope);
         }
-        CompletableFuture<Map<Integer, Integer>> leaders = cluster.leaders();
-        return leaders.handle((described, failure) -> Optional.ofNullable(failure))
-                .thenCompose(failure -> failure.isEmpty()
-                        ? withLeaders(cluster, scope, leaders.join())
-                        : undescribed(cluster, scope, failure.get()));
+        Map<Integer, Integer> leaders;
+        try {
+            leaders = cluster.leaders();
+        } catch (NoAnswerException e) {
+            return undescribed(cluster, scope, e.reason());
+        }
+        return withLeaders(cluster, scope, leaders);
     }
 
-    private CompletableFuture<GroupList> undescribed(Cluster cluster, GroupScope scope, Throwable failure) {
-        Throwable cause = Problems.unwrap(failure);
+    private GroupList undescribed(Requests cluster, GroupScope scope, Throwable cause) {
         if (cause instanceof UnknownTopicOrPartitionException) {
             // The cluster has never had a group, and a probe would create the topic.
             return cluster.list();
@@ -126,16 +125,14 @@ final class ListingEvidence {
             describeAgainNanos = System.nanoTime() + DENIAL_NANOS;
             return withoutLeaders(cluster, scope);
         }
-        return cluster.list().thenApply(unknownLeaders(cause)::addTo);
+        return unknownLeaders(cause).addTo(cluster.list());
     }
 
     private static Doubts unknownLeaders(Throwable failure) {
-        return Doubts.of(
-                "the leaders of " + OFFSETS_TOPIC + " are unknown: " + Problems.text(Problems.unwrap(failure)));
+        return Doubts.of("the leaders of " + OFFSETS_TOPIC + " are unknown: " + Problems.text(failure));
     }
 
-    private static CompletableFuture<GroupList> withLeaders(
-            Cluster cluster, GroupScope scope, Map<Integer, Integer> leaders) {
+    private static GroupList withLeaders(Requests cluster, GroupScope scope, Map<Integer, Integer> leaders) {
         List<Integer> leaderless = leaders.entrySet().stream()
                 .filter(partition -> partition.getValue() < 0)
                 .map(Map.Entry::getKey)
@@ -143,64 +140,59 @@ final class ListingEvidence {
                 .toList();
         if (!leaderless.isEmpty()) {
             Doubts doubts = Doubts.of("partitions " + leaderless + " of " + OFFSETS_TOPIC + " have no leader");
-            return cluster.list().thenApply(doubts::addTo);
+            return doubts.addTo(cluster.list());
         }
-        return permissions(cluster, scope, true)
-                .thenCompose(doubts -> cluster.list().thenApply(doubts::addTo))
-                .thenCompose(list -> cluster.leaders().handle((after, failure) -> {
-                    if (failure == null && after.equals(leaders)) {
-                        return list;
-                    }
-                    Doubts moved = failure == null
-                            ? Doubts.of("a leader of " + OFFSETS_TOPIC + " changed during the listing")
-                            : unknownLeaders(failure);
-                    return new Doubts(moved.problems(), list.hidden()).addTo(list);
-                }));
+        GroupList list = permissions(cluster, scope, true).addTo(cluster.list());
+        Doubts moved;
+        try {
+            if (cluster.leaders().equals(leaders)) {
+                return list;
+            }
+            moved = Doubts.of("a leader of " + OFFSETS_TOPIC + " changed during the listing");
+        } catch (NoAnswerException e) {
+            moved = unknownLeaders(e.reason());
+        }
+        return new Doubts(moved.problems(), list.hidden()).addTo(list);
     }
 
-    private CompletableFuture<GroupList> withoutLeaders(Cluster cluster, GroupScope scope) {
-        return permissions(cluster, scope, false).thenCompose(doubts -> {
-            if (!doubts.hidden().isEmpty()) {
-                // The operator may be about to grant the permission.
-                describeAgainNanos = System.nanoTime();
-            }
-            return cluster.list().thenApply(doubts::addTo);
-        });
+    private GroupList withoutLeaders(Requests cluster, GroupScope scope) {
+        Doubts doubts = permissions(cluster, scope, false);
+        if (!doubts.hidden().isEmpty()) {
+            // The operator may be about to grant the permission.
+            describeAgainNanos = System.nanoTime();
+        }
+        return doubts.addTo(cluster.list());
     }
 
     /** @param led every partition is known to have a leader; otherwise probes must show that too */
-    private static CompletableFuture<Doubts> permissions(Cluster cluster, GroupScope scope, boolean led) {
+    private static Doubts permissions(Requests cluster, GroupScope scope, boolean led) {
         List<GroupScope.Entry> entries = scope.entries();
         if (entries.isEmpty()) {
-            return CompletableFuture.completedFuture(Doubts.NONE);
+            return Doubts.NONE;
         }
         Set<String> probes = entries.stream().map(ListingEvidence::probe).collect(Collectors.toSet());
-        return cluster.probe(probes).thenCompose(first -> {
-            List<String> denied = entries.stream()
-                    .filter(entry -> first.denied().contains(probe(entry)))
-                    .map(GroupScope.Entry::text)
-                    .toList();
-            Optional<GroupScope.Entry> allowed = entries.stream()
-                    .filter(entry -> !entry.literal() && !first.denied().contains(probe(entry)))
-                    .findFirst();
-            if (led || allowed.isEmpty() || !first.unreadNow().isEmpty()) {
-                return doubts(cluster, first, denied, led);
-            }
-            return cluster.probe(probes(allowed.get().prefix(), cluster.probes()))
-                    .thenCompose(all -> doubts(cluster, all, denied, true));
-        });
+        GroupOffsets first = cluster.probe(probes);
+        List<String> denied = entries.stream()
+                .filter(entry -> first.denied().contains(probe(entry)))
+                .map(GroupScope.Entry::text)
+                .toList();
+        Optional<GroupScope.Entry> allowed = entries.stream()
+                .filter(entry -> !entry.literal() && !first.denied().contains(probe(entry)))
+                .findFirst();
+        if (led || allowed.isEmpty() || !first.unreadNow().isEmpty()) {
+            return doubts(cluster, first, denied, led);
+        }
+        return doubts(cluster, cluster.probe(probes(allowed.get().prefix(), cluster.probes())), denied, true);
     }
 
     /** @param covered the leaders of all partitions were checked, so DESCRIBE on the cluster makes a listing complete */
-    private static CompletableFuture<Doubts> doubts(
-            Cluster cluster, GroupOffsets probed, List<String> denied, boolean covered) {
+    private static Doubts doubts(Requests cluster, GroupOffsets probed, List<String> denied, boolean covered) {
         List<String> problems = probed.unreadNow().isEmpty()
                 ? List.of()
                 : List.of("a group coordinator does not respond; check that every partition of " + OFFSETS_TOPIC
                         + " has a leader");
-        CompletableFuture<Boolean> listsAll =
-                denied.isEmpty() || !covered ? CompletableFuture.completedFuture(false) : cluster.describesCluster();
-        return listsAll.thenApply(all -> new Doubts(problems, all ? List.of() : denied));
+        boolean listsAll = !denied.isEmpty() && covered && cluster.describesCluster();
+        return new Doubts(problems, listsAll ? List.of() : denied);
     }
 
     private static String probe(GroupScope.Entry entry) {

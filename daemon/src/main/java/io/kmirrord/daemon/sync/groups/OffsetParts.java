@@ -2,16 +2,15 @@
 package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.daemon.sync.PartitionMaps;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
@@ -70,12 +69,13 @@ public final class OffsetParts {
         return partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> none));
     }
 
-    /** Deletes offsets of a group. Does not block; fails with Kafka's error if any request fails, and others may have succeeded. */
-    public static CompletableFuture<Void> delete(
-            Admin admin, String group, Set<TopicPartition> partitions, DeleteConsumerGroupOffsetsOptions options) {
-        return CompletableFuture.allOf(of(group, none(partitions), DELETION_BYTES).stream()
-                .map(part -> Answers.future(admin.deleteConsumerGroupOffsets(group, part.keySet(), options)
-                        .all()))
-                .toArray(CompletableFuture<?>[]::new));
+    /** Sends the requests that delete offsets of a group. Does not block; the result fails if any request does, and others may have succeeded. */
+    public static KafkaFuture<Void> delete(Cluster cluster, String group, Set<TopicPartition> partitions) {
+        return KafkaFuture.allOf(of(group, none(partitions), DELETION_BYTES).stream()
+                .map(part -> cluster.admin()
+                        .deleteConsumerGroupOffsets(
+                                group, part.keySet(), cluster.timed(new DeleteConsumerGroupOffsetsOptions()))
+                        .all())
+                .toArray(KafkaFuture<?>[]::new));
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
@@ -63,7 +61,7 @@ final class OffsetRefresh {
         }
         boolean first = dueMs < 0;
         try {
-            long interval = await(parts.destination()::retention).toMillis() / PART;
+            long interval = parts.destination().retention().toMillis() / PART;
             dueMs = nowMs + (first ? Math.min(interval, FIRST.toMillis()) : interval);
             if (!first) {
                 refresh(pair -> round == null || round.mayBeAtSource(pair));
@@ -79,7 +77,7 @@ final class OffsetRefresh {
 
     private void refresh(Predicate<Pair> which) {
         // The id is taken first, as in a round, so that a stop after the reads causes this commit to be rejected.
-        await(parts.commits()::begin);
+        parts.commits().begin();
         GroupFacts facts = parts.facts();
         GroupSettings settings = facts.settings();
         if (settings == null) {
@@ -87,8 +85,8 @@ final class OffsetRefresh {
         }
         ClusterGroups here = parts.destination();
         GroupScope scope = new GroupScope(settings);
-        GroupList local = await(() -> here.list(scope));
-        GroupOffsets present = await(() -> here.offsets(StopRound.wanted(scope, local)));
+        GroupList local = here.list(scope);
+        GroupOffsets present = here.offsets(StopRound.wanted(scope, local));
         VanishedOffsets vanished =
                 new VanishedOffsets(facts, origins, parts.state().nowMs());
         Map<String, Map<String, Long>> kept = new HashMap<>();
@@ -98,7 +96,7 @@ final class OffsetRefresh {
         if (commits.isEmpty()) {
             return;
         }
-        Map<String, CommitRefusal> refused = await(() -> parts.commits().commit(commits));
+        Map<String, CommitRefusal> refused = parts.commits().commit(commits);
         LOG.debug(
                 "mirror {}: offsets of {} groups committed again, {} refused",
                 parts.state().mirror(),

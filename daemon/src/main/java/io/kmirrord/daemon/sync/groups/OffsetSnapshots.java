@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.groups.GroupPlan.Pair;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,7 +87,7 @@ final class OffsetSnapshots {
             released = newest;
             return new Released(Map.of(), readMs, Set.of(), Map.of(), Map.of());
         }
-        LogRanges theirs = await(() -> source.logs(partitions));
+        LogRanges theirs = source.logs(partitions);
         partitions.forEach(partition -> newest.ends().put(partition, UNREAD));
         waiting.add(newest);
         // A source that has lost records never sends them, so a lower end replaces an earlier one.
@@ -140,7 +138,7 @@ final class OffsetSnapshots {
 
     /** Returns whether all partitions responded. */
     private boolean readPositions(GroupFacts facts, Set<TopicPartition> partitions, LogRanges theirs) {
-        LogRanges ours = await(() -> parts.destination().logs(partitions));
+        LogRanges ours = parts.destination().logs(partitions);
         ours.ranges().forEach((partition, range) -> {
             LogRange left = theirs.ranges().get(partition);
             // Records that the source has deleted never arrive either.
@@ -164,7 +162,7 @@ final class OffsetSnapshots {
                         .add(partition);
             }
         });
-        byStart.forEach((startedMs, lagging) -> await(() -> source.logStarts(lagging, startedMs))
+        byStart.forEach((startedMs, lagging) -> source.logStarts(lagging, startedMs)
                 .starts()
                 .forEach((partition, later) -> {
                     if (later >= 0) {

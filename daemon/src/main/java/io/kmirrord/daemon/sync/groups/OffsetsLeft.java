@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.daemon.sync.PresentStates;
 import io.kmirrord.statemachine.StopOffsets;
@@ -57,8 +55,8 @@ public record OffsetsLeft(
             return List.of();
         }
         // In this order, an offset that the sync has just replicated is also seen on the source.
-        GroupOffsets present = await(() -> destination.offsets(groups));
-        GroupOffsets committed = await(() -> source.offsets(groups));
+        GroupOffsets present = destination.offsets(groups);
+        GroupOffsets committed = source.offsets(groups);
         Map<TopicPartition, StopOffsets> stops = state.readOwn(view -> PresentStates.stopOffsets(view, state.mirror()));
         List<Left> left = new ArrayList<>();
         recorded.forEach((topic, entries) -> entries.forEach(one -> {

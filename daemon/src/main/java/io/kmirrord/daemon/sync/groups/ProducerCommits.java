@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Threads;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -24,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs {@link OffsetTransactions}, which blocks, on a thread of its own that ends when there is nothing to do. */
+/** Runs {@link OffsetTransactions}, which an interrupt must not end halfway, on a thread of its own that ends when it is idle. */
 public final class ProducerCommits implements GroupCommits {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerCommits.class);
-    private static final int BROKERS_TIMEOUT_MS = 10_000;
-    private static final int DELETION_TIMEOUT_MS = 5_000;
+    private static final Duration BROKERS_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<String, Object> client;
-    private final Admin admin;
+    private final Cluster cluster;
     private final String transactionalId;
     private final ExecutorService thread = Threads.pool("kmirrord-groups", 1);
     private @Nullable Brokers brokers;
@@ -43,17 +41,17 @@ public final class ProducerCommits implements GroupCommits {
      * Creates an instance; nothing is connected yet.
      *
      * @param client settings of the destination
-     * @param admin of the destination, for its live brokers; not closed here
+     * @param cluster of the destination, for its live brokers; not closed here
      */
-    public ProducerCommits(Map<String, Object> client, Admin admin, String transactionalId) {
+    public ProducerCommits(Map<String, Object> client, Cluster cluster, String transactionalId) {
         this.client = Map.copyOf(client);
-        this.admin = admin;
+        this.cluster = cluster;
         this.transactionalId = transactionalId;
     }
 
     @Override
-    public CompletableFuture<Void> begin() {
-        return CompletableFuture.runAsync(this::initialise, thread);
+    public void begin() {
+        Calls.await(() -> thread.submit(this::initialise));
     }
 
     @Override
@@ -62,51 +60,44 @@ public final class ProducerCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    public Map<String, CommitRefusal> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         return commitIf(commits, groups -> true);
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> commitIf(
+    public Map<String, CommitRefusal> commitIf(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> commits, Predicate<Set<String>> condition) {
-        return CompletableFuture.supplyAsync(
-                () -> write(held -> held.commit(commits, groups -> condition.test(groups) && holds())), thread);
+        return Calls.await(() ->
+                thread.submit(() -> write(held -> held.commit(commits, groups -> condition.test(groups) && holds()))));
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> removals) {
-        return CompletableFuture.supplyAsync(() -> removeAll(removals), thread);
+    public Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> removals) {
+        return Calls.await(() -> thread.submit(() -> removeAll(removals)));
     }
 
     /** The offset -1 stays visible to tools until it expires, so it is then deleted if the principal may do that. */
     private Map<String, CommitRefusal> removeAll(Map<String, Set<TopicPartition>> removals) {
-        long beganNanos = System.nanoTime();
+        Deadline deadline = Deadline.in(DELETION_TIMEOUT);
         Map<String, CommitRefusal> refused = write(held -> held.remove(removals, groups -> holds()));
-        List<CompletableFuture<?>> deletions = new ArrayList<>();
+        Map<String, Future<Void>> deletions = new HashMap<>();
         removals.forEach((group, partitions) -> {
             // A deletion is not fenced, so a daemon that was paused since the transaction must not send it.
-            long leftMs = DELETION_TIMEOUT_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-            if (!refused.containsKey(group) && leftMs > 0) {
-                DeleteConsumerGroupOffsetsOptions options =
-                        new DeleteConsumerGroupOffsetsOptions().timeoutMs((int) leftMs);
-                deletions.add(
-                        OffsetParts.delete(admin, group, partitions, options).exceptionally(problem -> {
-                            LOG.debug("group {} keeps the offset -1 until it expires", Printable.line(group), problem);
-                            return null;
-                        }));
+            Duration left = deadline.left();
+            if (!refused.containsKey(group) && left.toMillis() > 0) {
+                deletions.put(group, OffsetParts.delete(cluster.within(left), group, partitions));
             }
         });
-        deletions.forEach(CompletableFuture::join);
+        cluster.each("deleting offsets", deletions)
+                .failed()
+                .forEach((group, problem) ->
+                        LOG.debug("group {} keeps the offset -1 until it expires", Printable.line(group), problem));
         return refused;
     }
 
     private void initialise() {
         drop();
-        Collection<Node> live = Answers.future(
-                        admin.describeCluster(new DescribeClusterOptions().timeoutMs(BROKERS_TIMEOUT_MS))
-                                .nodes())
-                .join();
+        Collection<Node> live = cluster.within(BROKERS_TIMEOUT).brokers();
         if (live.isEmpty()) {
             throw new IllegalStateException("the destination reports no live brokers");
         }

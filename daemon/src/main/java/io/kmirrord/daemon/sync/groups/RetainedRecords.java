@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
@@ -38,17 +37,16 @@ public record RetainedRecords(ClusterConfigs configs) {
             return LogStarts.NONE;
         }
         Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        Map<String, ConfigAnswer> answers = await(() -> configs.read(topics));
+        Map<String, ConfigAnswer> answers = configs.read(topics);
         Map<Long, Set<TopicPartition>> bySince = new HashMap<>();
         partitions.forEach(partition -> keptSinceMs(answers.get(partition.topic()), nowMs)
                 .ifPresent(since ->
                         bySince.computeIfAbsent(since, time -> new HashSet<>()).add(partition)));
-        List<CompletableFuture<LogStarts>> requested = new ArrayList<>();
-        bySince.forEach((since, some) -> requested.add(source.logStarts(some, since)));
+        List<Supplier<LogStarts>> requests = new ArrayList<>();
+        bySince.forEach((since, some) -> requests.add(() -> source.logStarts(some, since)));
         Map<TopicPartition, Long> starts = new HashMap<>();
         Map<TopicPartition, String> failed = new HashMap<>();
-        for (CompletableFuture<LogStarts> answer : requested) {
-            LogStarts found = await(() -> answer);
+        for (LogStarts found : Calls.all(requests)) {
             starts.putAll(found.starts());
             failed.putAll(found.failed());
         }

@@ -4,18 +4,13 @@ package io.kmirrord.daemon.sync.groups;
 import io.kmirrord.statemachine.permission.Grants;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Problems;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -30,18 +25,17 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  * guarantees. A group may be rejected for only some of its partitions. Thread-safe.
  */
 public final class ShareCommits implements GroupCommits {
-    private final Admin admin;
+    private final Cluster cluster;
     private volatile boolean holds;
 
-    /** @param admin of the destination, not closed here */
-    public ShareCommits(Admin admin) {
-        this.admin = admin;
+    /** @param cluster of the destination, not closed here */
+    public ShareCommits(Cluster cluster) {
+        this.cluster = cluster;
     }
 
     @Override
-    public CompletableFuture<Void> begin() {
+    public void begin() {
         holds = true;
-        return CompletableFuture.completedFuture(null);
     }
 
     @Override
@@ -50,13 +44,13 @@ public final class ShareCommits implements GroupCommits {
     }
 
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> commit(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
+    public Map<String, CommitRefusal> commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> commits) {
         Map<String, KafkaFuture<Void>> requests = new HashMap<>();
         commits.forEach((group, offsets) -> {
             Map<TopicPartition, Long> starts = new HashMap<>();
             offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
-            requests.put(group, admin.alterShareGroupOffsets(group, starts).all());
+            requests.put(
+                    group, cluster.admin().alterShareGroupOffsets(group, starts).all());
         });
         return refusals(
                 requests,
@@ -67,35 +61,32 @@ public final class ShareCommits implements GroupCommits {
 
     /** Removes the start offsets of the partitions' whole topics, as Kafka cannot remove fewer. */
     @Override
-    public CompletableFuture<Map<String, CommitRefusal>> remove(Map<String, Set<TopicPartition>> removals) {
+    public Map<String, CommitRefusal> remove(Map<String, Set<TopicPartition>> removals) {
         Map<String, KafkaFuture<Void>> requests = new HashMap<>();
         removals.forEach((group, partitions) -> {
             Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
-            requests.put(group, admin.deleteShareGroupOffsets(group, topics).all());
+            requests.put(
+                    group,
+                    cluster.admin().deleteShareGroupOffsets(group, topics).all());
         });
         return refusals(requests, "delete", Permission.DELETE_GROUPS, group -> removals.getOrDefault(group, Set.of()));
     }
 
-    private static CompletableFuture<Map<String, CommitRefusal>> refusals(
+    private Map<String, CommitRefusal> refusals(
             Map<String, KafkaFuture<Void>> requests,
             String verb,
             Permission onGroup,
             Function<String, Set<TopicPartition>> partitions) {
-        Map<String, CommitRefusal> refused = new ConcurrentHashMap<>();
-        List<CompletableFuture<?>> all = new ArrayList<>();
-        requests.forEach((group, request) -> all.add(Answers.future(request).handle((nothing, problem) -> {
-            if (problem != null) {
-                Throwable cause = Problems.unwrap(problem);
-                Grants needed = cause instanceof TopicAuthorizationException
-                        ? Permission.READ_TOPICS.onAll(partitions.apply(group).stream()
-                                .map(TopicPartition::topic)
-                                .collect(Collectors.toSet()))
-                        : onGroup.onAll(Set.of(group));
-                refused.put(group, refusal(cause, verb, needed));
-            }
-            return null;
-        })));
-        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)).thenApply(nothing -> refused);
+        Map<String, CommitRefusal> refused = new HashMap<>();
+        cluster.each("changing share group offsets", requests).failed().forEach((group, cause) -> {
+            Grants needed = cause instanceof TopicAuthorizationException
+                    ? Permission.READ_TOPICS.onAll(partitions.apply(group).stream()
+                            .map(TopicPartition::topic)
+                            .collect(Collectors.toSet()))
+                    : onGroup.onAll(Set.of(group));
+            refused.put(group, refusal(cause, verb, needed));
+        });
+        return refused;
     }
 
     private static CommitRefusal refusal(Throwable problem, String verb, Grants needed) {

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -172,6 +173,10 @@ public final class StopSettling {
             return Calls.await(() -> answer.copy().orTimeout(leftNanos(), TimeUnit.NANOSECONDS));
         }
 
+        private <T> T inTime(Supplier<T> calls) {
+            return Calls.within(Duration.ofNanos(leftNanos()), calls);
+        }
+
         private void attempt() {
             if (!fenced) {
                 await(fence.apply(mirror));
@@ -183,7 +188,7 @@ public final class StopSettling {
             if (scope.isEmpty()) {
                 return;
             }
-            GroupList local = await(groups.list(scope.get()));
+            GroupList local = inTime(() -> groups.list(scope.get()));
             if (await(topic.read(view -> DrillRound.concerns(view, mirror, partitions)))) {
                 DrillRound drill = await(topic.readToEnd(view -> DrillRound.read(view, mirror, type, partitions)));
                 save(drill, scope.get().of(local), local);
@@ -209,13 +214,15 @@ public final class StopSettling {
             allowed = needed.compareTo(allowed) > 0 ? needed : allowed;
             GroupCommits held = holder == null ? commits.apply(mirror) : holder;
             holder = held;
-            await(held.begin());
-            return held;
+            return inTime(() -> {
+                held.begin();
+                return held;
+            });
         }
 
         private void save(DrillRound drill, Set<String> wanted, GroupList local) {
             if (!drill.opening().isEmpty()) {
-                GroupOffsets present = await(groups.offsets(wanted));
+                GroupOffsets present = inTime(() -> groups.offsets(wanted));
                 GroupFacts facts = await(topic.read(view -> GroupFacts.read(view, mirror, type)))
                         .orElse(GroupFacts.NONE);
                 Set<String> omitted = new TreeSet<>();
@@ -240,7 +247,7 @@ public final class StopSettling {
             }
             Set<String> wanted = new HashSet<>(synced);
             wanted.addAll(recorded.savedGroups());
-            GroupOffsets present = await(groups.offsets(wanted));
+            GroupOffsets present = inTime(() -> groups.offsets(wanted));
             DrillRound drill = recorded.withLaterGroups(present);
             Set<String> skipped = new HashSet<>(present.failed().keySet());
             skipped.retainAll(drill.savedGroups());
@@ -249,8 +256,8 @@ public final class StopSettling {
                     .forEach(skipped::add);
             DrillRound.Changes changes = drill.changes(present, skipped);
             if (!changes.commits().isEmpty()) {
-                skipped.addAll(await(begin(changes.commits().size()).commit(changes.commits()))
-                        .keySet());
+                GroupCommits held = begin(changes.commits().size());
+                skipped.addAll(inTime(() -> held.commit(changes.commits())).keySet());
             }
             if (!changes.removals().isEmpty()) {
                 changes.removals()
@@ -263,8 +270,8 @@ public final class StopSettling {
                                         .offset(),
                                 Printable.line(group),
                                 partition)));
-                skipped.addAll(await(begin(changes.removals().size()).remove(changes.removals()))
-                        .keySet());
+                GroupCommits held = begin(changes.removals().size());
+                skipped.addAll(inTime(() -> held.remove(changes.removals())).keySet());
             }
 
             if (!present.unreadNow().isEmpty()) {
@@ -291,7 +298,7 @@ public final class StopSettling {
             if (offsets.isEmpty()) {
                 return;
             }
-            Map<String, CommitRefusal> refused = await(held.commitIf(offsets, some -> {
+            Map<String, CommitRefusal> refused = inTime(() -> held.commitIf(offsets, some -> {
                 StopRound.Commits again = check(some, local).commits();
                 return some.stream().allMatch(group -> again.of(group).equals(offsets.get(group)));
             }));
@@ -311,8 +318,8 @@ public final class StopSettling {
             if (round.isEmpty()) {
                 return new Found(StopRound.Commits.NONE, List.of());
             }
-            GroupOffsets present = await(groups.offsets(wanted));
-            LogRanges logs = await(groups.logs(touched(present)));
+            GroupOffsets present = inTime(() -> groups.offsets(wanted));
+            LogRanges logs = inTime(() -> groups.logs(touched(present)));
             return new Found(round.get().commits(present, logs.ranges()), StopRound.unseen(local, present, logs));
         }
 

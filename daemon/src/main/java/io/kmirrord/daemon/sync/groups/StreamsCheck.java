@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.NameList;
@@ -62,7 +60,7 @@ final class StreamsCheck {
         long nowMs = parts.state().nowMs();
         if (nowMs >= dueMs) {
             ClusterGroups source = parts.source().get();
-            internal = await(source::topics).stream()
+            internal = source.topics().stream()
                     .filter(StreamsTopics::isInternal)
                     .sorted()
                     .toList();

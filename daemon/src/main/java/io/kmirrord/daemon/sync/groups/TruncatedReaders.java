@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.sync.groups;
 
-import static io.kmirrord.daemon.shard.Calls.await;
-
 import io.kmirrord.daemon.sync.PartitionMaps;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Resource;
@@ -59,7 +57,7 @@ public record TruncatedReaders(List<Reader> readers, List<String> unknown) {
 
     private static void find(
             ClusterGroups cluster, Map<TopicPartition, Long> truncateTo, List<Reader> readers, Set<String> unknown) {
-        GroupList list = await(() -> cluster.list(GroupScope.ALL));
+        GroupList list = cluster.list(GroupScope.ALL);
         unknown.addAll(list.problems());
         if (!list.hidden().isEmpty()) {
             unknown.add("the destination may omit groups; "
@@ -69,9 +67,9 @@ public record TruncatedReaders(List<Reader> readers, List<String> unknown) {
         Set<String> active = groups.stream()
                 .filter(group -> list.groups().get(group) == GroupList.Kind.ACTIVE)
                 .collect(Collectors.toSet());
-        GroupOffsets committed = await(() -> cluster.offsets(groups));
+        GroupOffsets committed = cluster.offsets(groups);
         committed.failed().forEach((group, why) -> unknown.add("group " + group + ": " + why));
-        Map<String, Set<TopicPartition>> assigned = await(() -> cluster.assignments(active));
+        Map<String, Set<TopicPartition>> assigned = cluster.assignments(active);
         committed.offsets().forEach((group, offsets) -> {
             Set<TopicPartition> partitions = new HashSet<>(offsets.keySet());
             partitions.addAll(assigned.getOrDefault(group, Set.of()));

@@ -4,8 +4,11 @@ package io.kmirrord.daemon.consistent.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +39,8 @@ final class JournalDeletionTest {
                     trimmed.add(arguments[0]);
                     return new DeleteRecordsResult(Map.of());
                 });
-        return new Journal("m", StateTopicConfig.of("127.0.0.1:1"), admin);
+        return new Journal(
+                "m", StateTopicConfig.of("127.0.0.1:1"), new Cluster(admin, Duration.ofMinutes(1), Calls::failure));
     }
 
     @Test

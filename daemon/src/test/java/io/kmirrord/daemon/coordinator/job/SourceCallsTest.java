@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.daemon.shard.Calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +68,7 @@ final class SourceCallsTest {
         SourceAdmin silent = (SourceAdmin) Proxy.newProxyInstance(
                 SourceAdmin.class.getClassLoader(), new Class<?>[] {SourceAdmin.class}, (proxy, method, arguments) -> {
                     asked.incrementAndGet();
-                    return new CompletableFuture<String>().orTimeout(1_100, TimeUnit.MILLISECONDS);
+                    return Calls.await(() -> new CompletableFuture<String>().orTimeout(1_100, TimeUnit.MILLISECONDS));
                 });
         SourceCalls source = new SourceCalls(topics, new MirrorState(topic, topic, "m", 1, () -> 0));
         for (int job = 0; job < 3; job++) {

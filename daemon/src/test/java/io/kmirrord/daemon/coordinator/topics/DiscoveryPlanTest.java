@@ -56,7 +56,7 @@ final class DiscoveryPlanTest {
                 MirrorSettings.usable(facts.definition().config()).orElseThrow(),
                 StartScope.followed(facts.definition()),
                 SourceTopics.of(source.listing()),
-                destination.describe(Set.of("a", "b", "no-b")).join());
+                destination.describe(Set.of("a", "b", "no-b")));
     }
 
     @Test
@@ -108,7 +108,7 @@ final class DiscoveryPlanTest {
                 MirrorSettings.usable(facts.definition().config()).orElseThrow(),
                 StartScope.of(facts.definition()),
                 SourceTopics.of(source.listing()),
-                destination.describe(Set.of("a", "b", "secret")).join());
+                destination.describe(Set.of("a", "b", "secret")));
         assertThat(plan.start()).extracting(SourceTopic::name).containsExactly("b");
         assertThat(plan.create()).isEmpty();
         assertThat(plan.refused()).containsOnlyKeys("a", "secret");
@@ -169,7 +169,7 @@ final class DiscoveryPlanTest {
                 MirrorSettings.usable(config).orElseThrow(),
                 StartScope.followed(facts.definition()),
                 SourceTopics.of(source.listing()),
-                destination.describe(Set.of("a", "b")).join());
+                destination.describe(Set.of("a", "b")));
     }
 
     @Test

@@ -40,9 +40,7 @@ final class SourceDrillsTest {
             site.destination.topic("a", A, 1);
             site.destination.topic("b", B, 1);
             site.source.drill(A);
-            assertThat(SourceDrills.refusals(
-                            site.calls(),
-                            site.destination.topics(Set.of("a", "b")).join()))
+            assertThat(SourceDrills.refusals(site.calls(), site.destination.topics(Set.of("a", "b"))))
                     .containsOnlyKeys("a");
         }
     }

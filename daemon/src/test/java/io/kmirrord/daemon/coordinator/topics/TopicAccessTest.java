@@ -192,7 +192,7 @@ final class TopicAccessTest {
                         request,
                         StartScope.of(facts.definition(), request),
                         SourceTopics.of(calls.source().allTopics()),
-                        site.destination.topics(Set.of("a", "old")).join(),
+                        site.destination.topics(Set.of("a", "old")),
                         Map.of(),
                         Set.of())
                 .plan());
@@ -201,7 +201,7 @@ final class TopicAccessTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {SourceAccess.class},
                 (_, method, arguments) -> method.getName().equals("formerMirrors")
-                        ? CompletableFuture.completedFuture(Map.of("old", former))
+                        ? Map.of("old", former)
                         : method.invoke(site.source, arguments));
         MirrorCalls failback = new MirrorCalls(
                 calls.parts(), calls.state(), new SourceCalls(reversed, calls.state()), calls.heartbeats());

@@ -75,7 +75,7 @@ final class TopicReplacementTest {
     private void assertKept(RecordValue.Outcome outcome, String reason) {
         assertThat(outcome.done()).isFalse();
         assertThat(outcome.message()).contains(reason);
-        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", OTHER);
+        assertThat(site.destination.topicIds(Set.of("a"))).containsEntry("a", OTHER);
         assertThat(site.configs.own("a")).containsEntry("max.message.bytes", "5000");
         assertThat(site.states.facts("m").own()).isEmpty();
     }
@@ -95,7 +95,7 @@ final class TopicReplacementTest {
         RecordValue.Outcome outcome = start(true);
 
         assertThat(outcome.done()).as(outcome.message()).isTrue();
-        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
+        assertThat(site.destination.topicIds(Set.of("a"))).containsEntry("a", A);
         assertThat(limits).as("writes are rejected at each deletion").containsExactly("0", "0");
     }
 
@@ -106,7 +106,7 @@ final class TopicReplacementTest {
         RecordValue.Outcome outcome = start(true);
 
         assertThat(outcome.done()).as(outcome.message()).isTrue();
-        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
+        assertThat(site.destination.topicIds(Set.of("a"))).containsEntry("a", A);
     }
 
     @Test
@@ -123,7 +123,7 @@ final class TopicReplacementTest {
         RecordValue.Outcome outcome = start(true);
 
         assertThat(outcome.done()).as(outcome.message()).isTrue();
-        assertThat(site.destination.topicIds(Set.of("a")).join()).containsEntry("a", A);
+        assertThat(site.destination.topicIds(Set.of("a"))).containsEntry("a", A);
         assertThat(deleted).containsExactly(OTHER);
     }
 

@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,9 +52,9 @@ final class ConfigSyncTest {
                     asked.run();
                     Map<String, UUID> found = new HashMap<>(ids);
                     found.keySet().retainAll(topics);
-                    return CompletableFuture.completedFuture(found);
+                    return found;
                 },
-                topics -> CompletableFuture.completedFuture(Map.of()),
+                topics -> Map.of(),
                 topics -> topics);
     }
 

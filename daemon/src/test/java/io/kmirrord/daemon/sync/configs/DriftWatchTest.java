@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,8 +71,8 @@ final class DriftWatchTest {
                 () -> source,
                 ids -> Map.of(),
                 here,
-                topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
-                topics -> CompletableFuture.completedFuture(Map.of()),
+                topics -> Map.of("t", ID),
+                topics -> Map.of(),
                 topics -> complete);
     }
 

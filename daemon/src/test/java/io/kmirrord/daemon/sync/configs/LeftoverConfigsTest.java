@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,16 +45,15 @@ final class LeftoverConfigsTest {
     /** The watch and the sync read broker 1. */
     private final class Destination implements ClusterConfigs {
         @Override
-        public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
-            return CompletableFuture.completedFuture(Map.of("t", new ConfigAnswer(view(1), null)));
+        public Map<String, ConfigAnswer> read(Set<String> topics) {
+            return Map.of("t", new ConfigAnswer(view(1), null));
         }
 
         @Override
-        public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
+        public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
             ConfigChange change = changes.getOrDefault("t", new ConfigChange(Map.of(), Set.of()));
             if (rejectsDeletions && !change.removed().isEmpty()) {
-                return CompletableFuture.completedFuture(
-                        Map.of("t", new ConfigRefusal(ConfigRefusal.Kind.NOT_NOW, "later")));
+                return Map.of("t", new ConfigRefusal(ConfigRefusal.Kind.NOT_NOW, "later"));
             }
             leftovers
                     .values()
@@ -81,8 +79,8 @@ final class LeftoverConfigsTest {
                 () -> source,
                 ids -> Map.of(),
                 new Destination(),
-                topics -> CompletableFuture.completedFuture(Map.of("t", idOnDestination)),
-                topics -> CompletableFuture.completedFuture(replicas()),
+                topics -> Map.of("t", idOnDestination),
+                topics -> replicas(),
                 topics -> topics);
     }
 

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,18 +252,18 @@ final class OwnConfigsTest extends TwoClusters {
                 "plain", new ConfigAnswer(new TopicConfigs(Map.of(), Map.of(RETENTION, "604800000")), null));
         ClusterConfigs kafka = new ClusterConfigs() {
             @Override
-            public CompletableFuture<Map<String, ConfigAnswer>> read(Set<String> topics) {
+            public Map<String, ConfigAnswer> read(Set<String> topics) {
                 Map<String, ConfigAnswer> some = new HashMap<>(answers);
                 some.keySet().retainAll(topics);
-                return CompletableFuture.completedFuture(some);
+                return some;
             }
 
             @Override
-            public CompletableFuture<Map<String, ConfigRefusal>> alter(Map<String, ConfigChange> changes) {
-                return CompletableFuture.completedFuture(Map.of());
+            public Map<String, ConfigRefusal> alter(Map<String, ConfigChange> changes) {
+                return Map.of();
             }
         };
-        assertThat(new DestinationConfigs(kafka, "plain").read(Set.of("t")).join())
+        assertThat(new DestinationConfigs(kafka, "plain").read(Set.of("t")))
                 .isEqualTo(Map.of(
                         "t",
                         new ConfigAnswer(

@@ -55,7 +55,7 @@ final class SourceValuesTest {
         redpanda.set("a", "redpanda.remote.write", "true");
         redpanda.set("a", "retention.local.target.ms", "1000");
         ConfigAnswer response = Objects.requireNonNull(
-                new SourceValues(redpanda).read(Set.of("a")).join().get("a"));
+                new SourceValues(redpanda).read(Set.of("a")).get("a"));
         TopicConfigs source = Objects.requireNonNull(response.configs());
         ConfigSettings settings = new ConfigSettings(Map.of(), Set.of(), 1, ConfigSettings.OnShrink.DELAY, 1);
         assertThat(settings.wanted(source.own())).isEqualTo(Map.of("segment.ms", "9223372036854775807"));

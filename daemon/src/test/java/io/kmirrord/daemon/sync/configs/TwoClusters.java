@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -103,8 +102,8 @@ abstract class TwoClusters {
                             () -> other().configs,
                             this::former,
                             configs,
-                            topics -> CompletableFuture.completedFuture(Map.of("t", ID)),
-                            topics -> CompletableFuture.completedFuture(Map.of()),
+                            topics -> Map.of("t", ID),
+                            topics -> Map.of(),
                             topics -> topics)
                     .rounds().now().stream().map(Skipped::reason).toList();
         }
@@ -134,10 +133,7 @@ abstract class TwoClusters {
             List<Integer> brokers = IntStream.rangeClosed(1, replicas).boxed().toList();
             DestinationAccess.Topic topic = new DestinationAccess.Topic(
                     "t", ID, List.of(new DestinationAccess.Partition(0, 1, brokers, brokers.subList(0, inSync))));
-            new MinInSyncRaise(
-                            new MirrorState(state, state, "m", 1, clock::get),
-                            configs,
-                            _ -> CompletableFuture.completedFuture(Map.of("t", topic)))
+            new MinInSyncRaise(new MirrorState(state, state, "m", 1, clock::get), configs, _ -> Map.of("t", topic))
                     .run();
             return configs.own("t").get(MIN_IN_SYNC);
         }

@@ -52,7 +52,7 @@ final class DeletedOffsetsTest {
     }
 
     private Map<TopicPartition, CommittedOffset> offsets(String group) {
-        return site.here.offsets(Set.of(group)).join().offsets().getOrDefault(group, Map.of());
+        return site.here.offsets(Set.of(group)).offsets().getOrDefault(group, Map.of());
     }
 
     @ParameterizedTest
@@ -336,8 +336,8 @@ final class DeletedOffsetsTest {
     }
 
     private List<OffsetsLeft.Left> left(Set<TopicPartition> partitions) {
-        GroupList list = site.source.list(GroupScope.ALL).join();
-        GroupOffsets read = site.source.offsets(list.groups().keySet()).join();
+        GroupList list = site.source.list(GroupScope.ALL);
+        GroupOffsets read = site.source.offsets(list.groups().keySet());
         return new OffsetsLeft(GroupType.CONSUMER, site.source, site.here, list, read)
                 .find(new MirrorState(site.topic, site.topic, MIRROR, 1, site.nowMs::get), GroupScope.ALL, partitions);
     }

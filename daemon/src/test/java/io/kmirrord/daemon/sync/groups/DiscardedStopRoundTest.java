@@ -39,10 +39,10 @@ final class DiscardedStopRoundTest {
         GroupRound round = new GroupRound(
                 facts,
                 GroupScope.ALL,
-                site.source.list(GroupScope.ALL).join(),
+                site.source.list(GroupScope.ALL),
                 OffsetsLog.UNKNOWN,
                 none,
-                site.here.list(GroupScope.ALL).join(),
+                site.here.list(GroupScope.ALL),
                 none);
         return (RecordValue.GroupSync)
                 Objects.requireNonNull(new GroupRecords(round, GroupPlan.NOTHING, Map.of(), new LocalGroups())

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicPartition;
@@ -124,7 +123,7 @@ final class GroupsFixture {
                 new MirrorState(topic, topic, MIRROR, node, nowMs::get),
                 () -> source,
                 here,
-                names -> CompletableFuture.completedFuture(ids),
+                names -> ids,
                 new FakeConfigs(),
                 holder,
                 type));

@@ -3,13 +3,13 @@ package io.kmirrord.daemon.sync.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.settings.GroupSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -24,7 +24,7 @@ class ListingEvidenceTest {
     private final ListingEvidence evidence = new ListingEvidence();
 
     /** A cluster with 50 offsets partitions that authorizes groups by prefix. */
-    private static final class Brokers implements ListingEvidence.Cluster {
+    private static final class Brokers implements ListingEvidence.Requests {
         final Map<Integer, Integer> leaders = new HashMap<>();
         List<String> prefixes = List.of("");
         boolean clusterAllowed;
@@ -41,15 +41,16 @@ class ListingEvidenceTest {
         }
 
         @Override
-        public CompletableFuture<Map<Integer, Integer>> leaders() {
+        public Map<Integer, Integer> leaders() {
             described++;
-            return topicFailure == null
-                    ? CompletableFuture.completedFuture(Map.copyOf(leaders))
-                    : CompletableFuture.failedFuture(topicFailure);
+            if (topicFailure != null) {
+                throw Calls.failure("describing topics", topicFailure);
+            }
+            return Map.copyOf(leaders);
         }
 
         @Override
-        public CompletableFuture<GroupOffsets> probe(Set<String> groups) {
+        public GroupOffsets probe(Set<String> groups) {
             probed += groups.size();
             Map<String, String> failed = new HashMap<>();
             Set<String> denied = new HashSet<>();
@@ -61,7 +62,7 @@ class ListingEvidenceTest {
                     failed.put(group, "timed out");
                 }
             }
-            return CompletableFuture.completedFuture(new GroupOffsets(Map.of(), failed, denied));
+            return new GroupOffsets(Map.of(), failed, denied);
         }
 
         @Override
@@ -70,15 +71,14 @@ class ListingEvidenceTest {
         }
 
         @Override
-        public CompletableFuture<Boolean> describesCluster() {
-            return CompletableFuture.completedFuture(clusterAllowed);
+        public boolean describesCluster() {
+            return clusterAllowed;
         }
 
         @Override
-        public CompletableFuture<GroupList> list() {
+        public GroupList list() {
             duringList.run();
-            return CompletableFuture.completedFuture(
-                    new GroupList(Map.of("app-1", GroupList.Kind.EMPTY), List.of(), List.of()));
+            return new GroupList(Map.of("app-1", GroupList.Kind.EMPTY), List.of(), List.of());
         }
     }
 
@@ -87,7 +87,7 @@ class ListingEvidenceTest {
     }
 
     private GroupList list(String... includes) {
-        return evidence.list(brokers, scope(List.of(includes), List.of())).join();
+        return evidence.list(brokers, scope(List.of(includes), List.of()));
     }
 
     @Test

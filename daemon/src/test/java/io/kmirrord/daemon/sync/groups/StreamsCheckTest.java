@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +88,7 @@ class StreamsCheckTest {
                 new MirrorState(site.topic, site.topic, GroupsFixture.MIRROR, 1, site.nowMs::get),
                 new PrefixedAdmin(admin, names)::groups,
                 site.here,
-                topics -> CompletableFuture.completedFuture(site.ids),
+                topics -> site.ids,
                 new FakeConfigs(),
                 site.commits(),
                 GroupType.CONSUMER));

@@ -48,7 +48,7 @@ final class VanishedOffsetsTest {
     }
 
     private Set<String> onDestination() {
-        return site.here.offsets(Set.copyOf(GROUPS)).join().in(A0::equals);
+        return site.here.offsets(Set.copyOf(GROUPS)).in(A0::equals);
     }
 
     private void changeCoordinator() {
