@@ -10,9 +10,7 @@ import io.kmirrord.statetopic.kafka.ConnectionCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 
 /** An Admin client of a cluster that need not run kmirrord, whose failures become errors of a command. For one thread. */
 public final class AdminSession implements AutoCloseable {
@@ -34,7 +32,7 @@ public final class AdminSession implements AutoCloseable {
         AdminSession session = new AdminSession(config);
         try {
             CompletableFuture<String> id =
-                    Answers.future(session.admin().describeCluster().clusterId());
+                    Answers.future(session.cluster().admin().describeCluster().clusterId());
             boolean responded = id.handle((value, problem) -> true)
                     .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
                     .join();
@@ -42,7 +40,7 @@ public final class AdminSession implements AutoCloseable {
             if (!problems.isEmpty() && !id.isDone()) {
                 throw CliError.UNREACHABLE.with(String.join("; ", problems));
             }
-            session.await(id, "connecting");
+            session.cluster().await("connecting", id);
             return session;
         } catch (RuntimeException e) {
             session.close();
@@ -50,22 +48,9 @@ public final class AdminSession implements AutoCloseable {
         }
     }
 
+    /** Its calls throw NOT_AUTHORIZED, UNREACHABLE or OUT_OF_TIME. */
     public Cluster cluster() {
         return client.cluster();
-    }
-
-    public Admin admin() {
-        return client.cluster().admin();
-    }
-
-    /**
-     * Waits for a response.
-     *
-     * @param what a phrase such as {@code listing topics}
-     * @throws io.kmirrord.cli.io.CliException NOT_AUTHORIZED, UNREACHABLE, OUT_OF_TIME
-     */
-    public <T> T await(Future<T> response, String what) {
-        return client.cluster().await(what, response);
     }
 
     @Override

@@ -4,7 +4,6 @@ package io.kmirrord.cli.replay;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
 import io.kmirrord.statetopic.kafka.RoutedClients;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.clients.NetworkClientUtils;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -261,19 +259,7 @@ final class TargetCluster implements AutoCloseable {
                         .leader())
                 .filter(node -> !node.isEmpty())
                 .orElseThrow(() -> new LeaderNotAvailableException(partition + " has no leader"));
-        try {
-            if (!NetworkClientUtils.awaitReady(
-                    network, leader, Time.SYSTEM, config.timeout().toMillis())) {
-                throw new NetworkException("no connection to " + leader);
-            }
-            return NetworkClientUtils.sendAndReceive(
-                            network,
-                            network.newClientRequest(leader.idString(), request, Time.SYSTEM.milliseconds(), true),
-                            Time.SYSTEM)
-                    .responseBody();
-        } catch (IOException e) {
-            throw new NetworkException(e.getMessage(), e);
-        }
+        return RoutedClients.send(network, leader, request, config.timeout());
     }
 
     private <T> T retrying(Supplier<T> call) {

@@ -36,10 +36,6 @@ public record CheckReport(
 
     private static final int SHOWN_ROWS = 6;
 
-    public CheckReport(String mirror, List<Row> results) {
-        this(mirror, results, null, PermissionReport.NONE, false);
-    }
-
     /**
      * A result of one node.
      *

@@ -1,28 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.controller;
 
-import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientResponse;
-import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.DefaultHostResolver;
-import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one drain of old producer ids from the brokers. Confined to the thread that calls {@link #run}, except for {@link #stop}. */
@@ -35,15 +30,16 @@ final class DrainRun {
     /** Pause before the next request to a broker that returned a retriable error. */
     private static final long AGAIN_MS = 20;
 
-    private final AdminClientConfig config;
+    private final Map<String, Object> settings;
     private final List<Node> brokers;
     private final long within;
     private final Map<Integer, BrokerDrain> draws = new HashMap<>();
     private final Map<Integer, Long> notBefore = new HashMap<>();
     private volatile boolean stopped;
 
-    DrainRun(AdminClientConfig config, List<Node> brokers, long least, Duration within) {
-        this.config = config;
+    DrainRun(Map<String, Object> settings, List<Node> brokers, long least, Duration within) {
+        this.settings = new HashMap<>(settings);
+        this.settings.put(CommonClientConfigs.CLIENT_ID_CONFIG, CLIENT_ID);
         this.brokers = brokers;
         this.within = within.toMillis();
         brokers.forEach(broker -> draws.put(broker.id(), BrokerDrain.begin(least)));
@@ -55,8 +51,7 @@ final class DrainRun {
 
     /** Returns the outcome by broker. Blocks for at most the timeout of the drain. */
     Map<Integer, BrokerDrain> run() {
-        try (Metrics metrics = new Metrics();
-                NetworkClient client = client(metrics)) {
+        try (NetworkClient client = RoutedClients.network(settings, IN_FLIGHT, new DefaultHostResolver())) {
             long begin = System.nanoTime();
             while (open() && !stopped && elapsed(begin) < within) {
                 long nowMs = Time.SYSTEM.milliseconds();
@@ -136,24 +131,5 @@ final class DrainRun {
     private void update(int broker, UnaryOperator<BrokerDrain> change) {
         // Responses that were in flight when the drain ended are ignored.
         draws.computeIfPresent(broker, (id, draw) -> draw.done() ? draw : change.apply(draw));
-    }
-
-    private NetworkClient client(Metrics metrics) {
-        return AnswerLimit.of(ClientUtils.createNetworkClient(
-                config,
-                List.of(),
-                CLIENT_ID,
-                metrics,
-                CLIENT_ID,
-                new LogContext("[" + CLIENT_ID + "] "),
-                new ApiVersions(),
-                Time.SYSTEM,
-                IN_FLIGHT,
-                config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG),
-                null,
-                new ManualMetadataUpdater(brokers),
-                new DefaultHostResolver(),
-                null,
-                null));
     }
 }

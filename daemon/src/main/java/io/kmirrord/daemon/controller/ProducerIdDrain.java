@@ -2,7 +2,6 @@
 package io.kmirrord.daemon.controller;
 
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 
 /**
@@ -49,7 +47,7 @@ public final class ProducerIdDrain implements AutoCloseable {
     public CompletableFuture<DrainReport> drain(Map<Integer, Endpoint> brokers, long least, Duration within) {
         List<Node> nodes = new ArrayList<>();
         brokers.forEach((id, address) -> nodes.add(new Node(id, address.host(), address.port())));
-        DrainRun run = new DrainRun(new AdminClientConfig(LiveCredentials.current(client)), nodes, least, within);
+        DrainRun run = new DrainRun(client, nodes, least, within);
         CompletableFuture<DrainReport> report = new CompletableFuture<>();
         runs.add(run);
         if (closed) {

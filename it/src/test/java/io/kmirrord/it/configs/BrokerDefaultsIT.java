@@ -88,8 +88,9 @@ final class BrokerDefaultsIT {
             AlterConfigOp queue = new AlterConfigOp(
                     new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), AlterConfigOp.OpType.SET);
             Answers.future(admin.incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(queue)))
-                    .all());
+                                    Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(queue)))
+                            .all())
+                    .join();
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(brokers.groups(any -> true).byFeature())
                             .containsEntry(GroupFeature.DEAD_LETTER_QUEUE, Set.of("workers")));

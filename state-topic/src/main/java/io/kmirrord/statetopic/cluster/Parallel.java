@@ -4,6 +4,7 @@ package io.kmirrord.statetopic.cluster;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -11,6 +12,11 @@ import java.util.function.Supplier;
 /** Overlaps blocking calls. Not for CPU-bound work, because virtual threads are not preempted. Stateless. */
 public final class Parallel {
     private Parallel() {}
+
+    /** Starts blocking code on a virtual thread, for a caller that must not block. */
+    public static <T> CompletableFuture<T> start(String thread, Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, Thread.ofVirtual().name(thread)::start);
+    }
 
     /**
      * Runs each task on a virtual thread, and returns their results in order. Throws the exception of the first task in that order that

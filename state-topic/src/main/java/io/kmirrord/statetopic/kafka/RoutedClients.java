@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.ApiVersions;
+import org.apache.kafka.clients.ClientRequest;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.DefaultHostResolver;
@@ -20,6 +23,7 @@ import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.Metadata;
 import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.clients.NetworkClientUtils;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.KafkaAdminClient;
@@ -28,8 +32,12 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.Selectable;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.LogContext;
@@ -119,10 +127,35 @@ public final class RoutedClients {
      * @throws KafkaException if the properties cannot be used
      */
     public static NetworkClient network(Map<String, Object> properties) {
-        return LiveCredentials.client(properties, RoutedClients::newNetwork);
+        return network(properties, 1, new DefaultHostResolver());
     }
 
-    private static NetworkClient newNetwork(Map<String, Object> properties) {
+    /** As {@link #network(Map)}, for a client that pipelines up to {@code inFlight} requests on a connection. */
+    public static NetworkClient network(Map<String, Object> properties, int inFlight, HostResolver resolver) {
+        return LiveCredentials.client(properties, current -> newNetwork(current, inFlight, resolver));
+    }
+
+    /**
+     * Sends a request to one broker, and blocks until it responds.
+     *
+     * @param ready how long to wait for the connection, which a quota can mute after a response
+     * @throws NetworkException if the broker does not respond
+     */
+    public static AbstractResponse send(
+            NetworkClient network, Node broker, AbstractRequest.Builder<?> request, Duration ready) {
+        String address = broker.host() + ":" + broker.port();
+        try {
+            if (!NetworkClientUtils.awaitReady(network, broker, Time.SYSTEM, ready.toMillis())) {
+                throw new NetworkException(address + " did not respond in time");
+            }
+            ClientRequest sent = network.newClientRequest(broker.idString(), request, Time.SYSTEM.milliseconds(), true);
+            return NetworkClientUtils.sendAndReceive(network, sent, Time.SYSTEM).responseBody();
+        } catch (IOException e) {
+            throw new NetworkException(address + " did not respond to " + request.apiKey().name, e);
+        }
+    }
+
+    private static NetworkClient newNetwork(Map<String, Object> properties, int inFlight, HostResolver resolver) {
         Optional<Routes> routes = Routes.in(properties);
         AdminClientConfig config = new AdminClientConfig(properties);
         NetworkClient network = ClientUtils.createNetworkClient(
@@ -134,11 +167,11 @@ public final class RoutedClients {
                 new LogContext(),
                 new ApiVersions(),
                 Time.SYSTEM,
-                1,
+                inFlight,
                 config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG),
                 null,
                 new ManualMetadataUpdater(),
-                routes.isPresent() ? NAME_ONLY : new DefaultHostResolver(),
+                routes.isPresent() ? NAME_ONLY : resolver,
                 null,
                 null);
         AnswerLimit.of(network);

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.NetworkClient;
 import org.apache.kafka.clients.NetworkClientUtils;
@@ -75,20 +73,10 @@ final class ProbeConnection implements AutoCloseable {
     }
 
     AbstractResponse send(AbstractRequest.Builder<?> request) {
-        try {
-            // A quota can mute the connection after a response.
-            if (deadline.passed() || !NetworkClientUtils.awaitReady(network, broker, Time.SYSTEM, REQUEST_MS)) {
-                throw new NetworkException(broker.host() + ":" + broker.port() + " did not respond in time");
-            }
-            ClientResponse response = NetworkClientUtils.sendAndReceive(
-                    network,
-                    network.newClientRequest(broker.idString(), request, Time.SYSTEM.milliseconds(), true),
-                    Time.SYSTEM);
-            return Objects.requireNonNull(response.responseBody());
-        } catch (IOException e) {
-            throw new NetworkException(
-                    broker.host() + ":" + broker.port() + " did not respond to " + request.apiKey().name, e);
+        if (deadline.passed()) {
+            throw new NetworkException(broker.host() + ":" + broker.port() + " did not respond in time");
         }
+        return RoutedClients.send(network, broker, request, Duration.ofMillis(REQUEST_MS));
     }
 
     @Override

@@ -118,8 +118,7 @@ public final class Opening {
         try (LogReader reader = new LogReader(RoutedClients.consumer(settings))) {
             reader.begin(config.stateTopic(), starts);
             Optional<HangingTransactions> transactions = config.isOfDaemon()
-                    ? Optional.of(new HangingTransactions(
-                            admin, config.stateTopic(), Math.toIntExact(CHECK_TIMEOUT.toMillis())))
+                    ? Optional.of(new HangingTransactions(monitor.checks(), config.stateTopic()))
                     : Optional.empty();
             ViewThread thread = new ViewThread(reader, monitor, judge, intake, use != Use.LASTING, transactions);
             KafkaStateTopic client = new KafkaStateTopic(

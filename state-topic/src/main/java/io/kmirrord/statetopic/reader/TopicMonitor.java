@@ -4,10 +4,11 @@ package io.kmirrord.statetopic.reader;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
-import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -17,12 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -33,15 +32,21 @@ import org.apache.kafka.common.TopicPartitionInfo;
 final class TopicMonitor {
     private static final Executor PAUSE = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
-    private final Admin admin;
+    private static final String THREAD = "kmirrord-state-check";
+
+    private final Cluster checks;
     private final StateTopicConfig config;
-    private final int checkTimeoutMs;
 
     /** @param checkTimeout how long one request of a check may take */
     TopicMonitor(Admin admin, StateTopicConfig config, Duration checkTimeout) {
-        this.admin = admin;
+
         this.config = config;
-        this.checkTimeoutMs = Math.toIntExact(checkTimeout.toMillis());
+        this.checks = new Cluster(admin, checkTimeout, (_, cause) -> problem(cause));
+    }
+
+    /** Returns the client, with the timeout of a check. */
+    Cluster checks() {
+        return checks;
     }
 
     /**
@@ -51,23 +56,28 @@ final class TopicMonitor {
      */
     CompletableFuture<TopicObservation> check(Map<Integer, Long> read) {
         Map<Integer, Long> before = Map.copyOf(read);
-        return describe(checkTimeoutMs)
-                .thenCompose(found -> found.map(topic -> check(topic, before))
-                        .orElseGet(() -> CompletableFuture.completedFuture(
-                                new TopicObservation("", Optional.empty(), Set.of(), before, Map.of(), Map.of()))))
+        return Parallel.start(
+                        THREAD,
+                        () -> describe(checks)
+                                .map(topic -> check(topic, before))
+                                .orElseGet(() -> new TopicObservation(
+                                        "", Optional.empty(), Set.of(), before, Map.of(), Map.of())))
                 .exceptionally(error -> TopicObservation.failed(problem(error).text()));
     }
 
-    private CompletableFuture<TopicObservation> check(TopicDescription topic, Map<Integer, Long> before) {
+    private TopicObservation check(TopicDescription topic, Map<Integer, Long> before) {
         Set<Integer> leaderless = leaderless(topic);
         Set<Integer> requested = new HashSet<>(before.keySet());
         // They would not respond before the timeout.
         requested.removeAll(leaderless);
-        return offsets(requested, OffsetSpec.earliest())
-                .thenCombine(
-                        offsets(requested, OffsetSpec.latest()),
-                        (starts, ends) -> new TopicObservation(
-                                "", Optional.of(topic.topicId()), leaderless, before, starts, ends));
+        List<Map<Integer, Long>> offsets = Parallel.all(
+                "reading offsets",
+                checks.errors(),
+                List.of(
+                        () -> offsets(requested, OffsetSpec.earliest()),
+                        () -> offsets(requested, OffsetSpec.latest())));
+        return new TopicObservation(
+                "", Optional.of(topic.topicId()), leaderless, before, offsets.getFirst(), offsets.getLast());
     }
 
     private static Set<Integer> leaderless(TopicDescription topic) {
@@ -78,15 +88,11 @@ final class TopicMonitor {
     }
 
     /** Returns the offsets of the partitions that respond, and omits the others. */
-    private CompletableFuture<Map<Integer, Long>> offsets(Set<Integer> partitions, OffsetSpec spec) {
-        Map<Integer, Long> offsets = new ConcurrentHashMap<>();
-        return CompletableFuture.allOf(listOffsets(partitions, spec, checkTimeoutMs).entrySet().stream()
-                        .map(requested -> requested
-                                .getValue()
-                                .handle((offset, error) ->
-                                        error == null ? offsets.put(requested.getKey(), offset) : null))
-                        .toArray(CompletableFuture[]::new))
-                .thenApply(done -> Map.copyOf(offsets));
+    private Map<Integer, Long> offsets(Set<Integer> partitions, OffsetSpec spec) {
+        return checks.each(
+                        "reading offsets",
+                        listOffsets(partitions, spec, checks.timeout().toMillis()))
+                .found();
     }
 
     /** Requests offsets that are below the HW; each partition succeeds or fails independently. */
@@ -98,18 +104,18 @@ final class TopicMonitor {
     }
 
     /** The first attempt is short, so that a stale leader is noticed soon. Later ones double, so that a slow broker can respond. */
-    private int attemptMs(Deadline deadline) {
+    private long attemptMs(Deadline deadline) {
         long leftMs = deadline.left().toMillis();
         long elapsedMs = config.timeout().toMillis() - leftMs;
-        return Math.toIntExact(Math.min(leftMs + 1, checkTimeoutMs + elapsedMs));
+        return Math.min(leftMs + 1, checks.timeout().toMillis() + elapsedMs);
     }
 
     private Map<Integer, CompletableFuture<Long>> listOffsets(
-            Collection<Integer> partitions, OffsetSpec spec, int timeoutMs) {
+            Collection<Integer> partitions, OffsetSpec spec, long timeoutMs) {
         Map<TopicPartition, OffsetSpec> specs = partitions.stream()
                 .collect(Collectors.toMap(
                         partition -> new TopicPartition(config.stateTopic(), partition), partition -> spec));
-        var answer = admin.listOffsets(specs, new ListOffsetsOptions().timeoutMs(timeoutMs));
+        var answer = checks.admin().listOffsets(specs, new ListOffsetsOptions().timeoutMs(Math.toIntExact(timeoutMs)));
         Map<Integer, CompletableFuture<Long>> offsets = new HashMap<>();
         specs.keySet()
                 .forEach(partition -> offsets.put(
@@ -120,24 +126,23 @@ final class TopicMonitor {
 
     /** Returns node ids of leaders; partitions without one are left out. */
     CompletableFuture<Map<Integer, Integer>> leaders() {
-        return describe(Math.toIntExact(config.timeout().toMillis())).handle((found, error) -> {
-            if (error != null) {
-                throw problem(error);
-            }
-            Map<Integer, Integer> leaders = new HashMap<>();
-            found.ifPresent(topic -> topic.partitions().forEach(partition -> {
-                if (partition.leader() != null) {
-                    leaders.put(partition.partition(), partition.leader().id());
-                }
-            }));
-            return Map.copyOf(leaders);
-        });
+        return Parallel.start(
+                THREAD,
+                () -> describe(checks.within(config.timeout())).stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(partition -> partition.leader() != null)
+                        .collect(Collectors.toUnmodifiableMap(
+                                TopicPartitionInfo::partition,
+                                partition -> partition.leader().id())));
     }
 
-    private CompletableFuture<Optional<TopicDescription>> describe(int timeoutMs) {
-        String name = config.stateTopic();
-        return Topics.describe(admin, List.of(name), new DescribeTopicsOptions().timeoutMs(timeoutMs))
-                .thenApply(found -> Optional.ofNullable(found.get(name)));
+    private Optional<TopicDescription> describe(Cluster cluster) {
+        return cluster
+                .require("describing topics", cluster.topics(List.of(config.stateTopic())), _ -> true)
+                .found()
+                .values()
+                .stream()
+                .findFirst();
     }
 
     /** Returns why the topic was not read, including the missing permission if that is the cause. */

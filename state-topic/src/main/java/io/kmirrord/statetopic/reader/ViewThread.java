@@ -7,6 +7,7 @@ import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic.Listener;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -205,7 +206,7 @@ final class ViewThread {
         Map<Integer, Long> hidden = judge.hidden(now, ClientSettings.HANGING_AFTER.toMillis());
         if (!hidden.isEmpty() && now >= nextAbortMs) {
             nextAbortMs = now + ABORT_AGAIN_MS;
-            var _ = open.abort(hidden);
+            var _ = Parallel.start("kmirrord-abort", () -> open.abort(hidden));
         }
     }
 

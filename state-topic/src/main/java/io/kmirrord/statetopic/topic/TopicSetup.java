@@ -9,7 +9,6 @@ import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Problems;
-import io.kmirrord.statetopic.kafka.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -103,12 +102,12 @@ public final class TopicSetup {
             return failure;
         }
         try {
-            if (!new Answers(config, Deadline.in(EXPLANATION))
-                    .getRaw(Topics.describe(admin, List.of(config.stateTopic())))
-                    .isEmpty()) {
+            if (new TopicSetup(admin, config, Deadline.in(EXPLANATION))
+                    .describe(config.stateTopic())
+                    .isPresent()) {
                 return failure;
             }
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (StateTopicException e) {
             failure.addSuppressed(e);
             return failure;
         }
@@ -229,9 +228,16 @@ public final class TopicSetup {
     }
 
     private Optional<TopicDescription> describe(String topic) {
-        var found = answers.get(
-                Topics.describe(admin, List.of(topic)), "describing topic " + topic, Permission.READ_STATE.on(topic));
-        return Optional.ofNullable(found.get(topic));
+        try {
+            return Optional.ofNullable(
+                    answers.getRaw(admin.describeTopics(List.of(topic)).allTopicNames())
+                            .get(topic));
+        } catch (ExecutionException | TimeoutException e) {
+            if (Problems.unwrap(e) instanceof UnknownTopicOrPartitionException) {
+                return Optional.empty();
+            }
+            throw Problems.of(e, "describing topic " + topic, Permission.READ_STATE.on(topic), config);
+        }
     }
 
     private TopicFacts facts(TopicDescription topic) {

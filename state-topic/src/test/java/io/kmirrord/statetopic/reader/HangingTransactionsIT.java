@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.statetopic.RawRecords;
 import io.kmirrord.statetopic.SharedCluster;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.cluster.Cluster;
+import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -33,9 +35,9 @@ final class HangingTransactionsIT {
             long oldEnd = dead.send(new ProducerRecord<>(topic, "dead")).get().offset() + 1;
             live.send(new ProducerRecord<>(topic, "live")).get();
 
-            new HangingTransactions(SHARED.admin(), topic, 60_000)
-                    .abort(Map.of(0, oldEnd))
-                    .get();
+            new HangingTransactions(
+                            new Cluster(SHARED.admin(), Duration.ofMinutes(1), IllegalStateException::new), topic)
+                    .abort(Map.of(0, oldEnd));
             live.commitTransaction();
 
             assertThat(records.read(0)).map(ConsumerRecord::value).containsExactly("live");

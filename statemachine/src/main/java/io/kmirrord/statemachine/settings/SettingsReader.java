@@ -39,13 +39,6 @@ public final class SettingsReader {
         return text(key) != null;
     }
 
-    /** Records a problem if a setting is missing. */
-    public void require(Setting<?> setting) {
-        if (!isSet(setting.key())) {
-            missing(setting.key());
-        }
-    }
-
     /** An integer between two inclusive bounds. */
     public long number(String key, long otherwise, long min, long max) {
         String text = text(key);

@@ -94,12 +94,11 @@ public final class Claims {
                 "was claimed by two mirrors concurrently, and this mirror skips it for now: " + why);
     }
 
-    /** Writes records, claims their topics, and creates those that were won. After a failure, the next job claims the same topics again. */
-    Result write(List<StateRecord> records, Map<String, CreateTopic> requests) {
-        return write(records, requests, false, StartAccess.NONE);
-    }
-
-    /** @param replaceEmpty whether the operator allowed a {@link TopicReplacement} */
+    /**
+     * Writes records, claims their topics, and creates those that were won. After a failure, the next job claims the same topics again.
+     *
+     * @param replaceEmpty whether the operator allowed a {@link TopicReplacement}
+     */
     Result write(
             List<StateRecord> records, Map<String, CreateTopic> requests, boolean replaceEmpty, StartAccess access) {
         records.forEach(Claims::requireFit);

@@ -30,7 +30,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  * @param type of the resources
  * @param overridden whether to read the defaults that a resource overrides, which almost doubles each response; otherwise they are empty
  */
-public record AdminConfigs(Supplier<Cluster> cluster, ConfigResource.Type type, boolean overridden) implements ClusterConfigs {
+public record AdminConfigs(Supplier<Cluster> cluster, ConfigResource.Type type, boolean overridden)
+        implements ClusterConfigs {
     private static final int AT_ONCE = 200;
     private static final Set<ConfigEntry.ConfigSource> OWN =
             Set.of(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);

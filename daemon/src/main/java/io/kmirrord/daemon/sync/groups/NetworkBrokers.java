@@ -2,8 +2,7 @@
 package io.kmirrord.daemon.sync.groups;
 
 import io.kmirrord.protocol.net.Call;
-import io.kmirrord.statetopic.kafka.AnswerLimit;
-import io.kmirrord.statetopic.kafka.LiveCredentials;
+import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -16,20 +15,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientResponse;
-import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.DefaultHostResolver;
 import org.apache.kafka.clients.HostResolver;
-import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.internals.LogContext;
 
 /** Connects with Kafka's own network client, so that the daemon's security settings apply. Confined to one thread. */
 public final class NetworkBrokers implements Brokers {
@@ -38,7 +32,6 @@ public final class NetworkBrokers implements Brokers {
     private static final long POLL_MS = 50;
     private static final long BACKOFF_NANOS = Duration.ofMillis(25).toNanos();
 
-    private final Metrics metrics = new Metrics();
     private final NetworkClient client;
     private final List<Node> known;
     /** The client has one connection for each node id, so each of our connections has an id of its own. */
@@ -59,24 +52,9 @@ public final class NetworkBrokers implements Brokers {
 
     NetworkBrokers(Map<String, Object> settings, String clientId, Collection<Node> known, HostResolver resolver) {
         this.known = List.copyOf(known);
-        client = LiveCredentials.client(
-                settings,
-                current -> AnswerLimit.of(ClientUtils.createNetworkClient(
-                        new AdminClientConfig(current),
-                        List.of(),
-                        clientId,
-                        metrics,
-                        "kmirrord-groups",
-                        new LogContext("[" + clientId + "] "),
-                        new ApiVersions(),
-                        Time.SYSTEM,
-                        IN_FLIGHT,
-                        REQUEST_TIMEOUT_MS,
-                        null,
-                        new ManualMetadataUpdater(List.of()),
-                        host -> counted(host, resolver.resolve(host)),
-                        null,
-                        null)));
+        Map<String, Object> named = new HashMap<>(settings);
+        named.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
+        client = RoutedClients.network(named, IN_FLIGHT, host -> counted(host, resolver.resolve(host)));
     }
 
     /** Kafka's client uses only the family of the first address. */
@@ -185,6 +163,5 @@ public final class NetworkBrokers implements Brokers {
     @Override
     public void close() {
         client.close();
-        metrics.close();
     }
 }

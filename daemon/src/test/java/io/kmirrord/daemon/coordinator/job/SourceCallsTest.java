@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.daemon.shard.Calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.sync.MirrorState;
 import io.kmirrord.statemachine.view.RecordKey;
