@@ -2,15 +2,12 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.cluster.AdminSession;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.cli.io.CliException;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
-import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.AdminBrokers;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.cluster.ClusterBrokers;
-import io.kmirrord.statetopic.kafka.Login;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

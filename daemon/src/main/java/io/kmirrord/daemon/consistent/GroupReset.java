@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.consistent;
 
-import io.kmirrord.statetopic.cluster.Cluster;
-import java.util.concurrent.Future;
-import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.consistent.journal.Journal.DESTINATION;
 import static io.kmirrord.daemon.consistent.journal.LogScanner.response;
 import static io.kmirrord.daemon.shard.Calls.await;
@@ -11,6 +8,7 @@ import static io.kmirrord.daemon.shard.Calls.await;
 import io.kmirrord.daemon.consistent.journal.Decision;
 import io.kmirrord.daemon.consistent.journal.Scope;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.sync.Denials;
 import io.kmirrord.daemon.sync.groups.ClusterGroups;
@@ -26,19 +24,18 @@ import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.statetopic.cluster.Cluster;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DeleteConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -56,8 +53,7 @@ record GroupReset(
         return new GroupReset(
                 calls.parts().groups(),
                 () -> calls.parts().commits().apply(GroupType.CONSUMER, calls.mirror()),
-                (group, partitions) ->
-                        OffsetParts.delete(cluster, group, partitions));
+                (group, partitions) -> OffsetParts.delete(cluster, group, partitions));
     }
 
     /**
@@ -184,9 +180,9 @@ record GroupReset(
         try (GroupCommits holder = commits.get()) {
             // Fences the group sync, and waits for the end of its last transaction or of ours.
             Calls.explained("group offsets cannot be committed", () -> {
-holder.begin();
-return holder;
-});
+                holder.begin();
+                return holder;
+            });
             Changes changes = changes(decision, scope);
             if (changes.obstacle().isPresent() || changes.count() == 0) {
                 return changes.obstacle();

@@ -52,8 +52,11 @@ public record AdminBrokers(Supplier<Cluster> cluster) implements ClusterBrokers 
                 .map(broker -> new ConfigResource(ConfigResource.Type.BROKER, broker.idString()))
                 .toList();
         Map<Integer, Map<String, BrokerConfig>> found = new TreeMap<>();
-readable(client, "configs", client.within(BROKER_TIMEOUT).configs(brokers)).forEach((broker, config) -> found.put(Integer.valueOf(broker.name()), config.entries().stream().collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config))));
-return found;
+        readable(client, "configs", client.within(BROKER_TIMEOUT).configs(brokers))
+                .forEach((broker, config) -> found.put(
+                        Integer.valueOf(broker.name()),
+                        config.entries().stream().collect(Collectors.toMap(ConfigEntry::name, AdminBrokers::config))));
+        return found;
     }
 
     private static BrokerConfig config(ConfigEntry entry) {
@@ -85,9 +88,7 @@ return found;
         Cluster client = cluster.get();
         List<Integer> brokers = client.brokers().stream().map(Node::id).toList();
         Map<TopicPartition, Integer> replicas = new HashMap<>();
-        readable(client, "log directories", client.within(BROKER_TIMEOUT).logDirs(brokers))
-                .values()
-                .stream()
+        readable(client, "log directories", client.within(BROKER_TIMEOUT).logDirs(brokers)).values().stream()
                 .flatMap(dirs -> dirs.values().stream())
                 .flatMap(dir -> dir.replicaInfos().entrySet().stream())
                 .filter(replica -> topics.contains(replica.getKey().topic())
@@ -153,8 +154,14 @@ return found;
     }
 
     /** Omits the brokers that fail, like those that are down. Fails only if all of them do. */
-static <K, T> Map<K, T> readable(Cluster client, String what, Results<K, T> read) {
-client.require("reading " + what, read, _ -> read.found().isEmpty()).failed().forEach((broker, problem) -> LOG.warn("cannot read the {} of broker {}, and continues without them: {}", what, broker instanceof ConfigResource resource ? resource.name() : broker, Problems.text(problem)));
-return read.found();
-}
+    static <K, T> Map<K, T> readable(Cluster client, String what, Results<K, T> read) {
+        client.require("reading " + what, read, _ -> read.found().isEmpty())
+                .failed()
+                .forEach((broker, problem) -> LOG.warn(
+                        "cannot read the {} of broker {}, and continues without them: {}",
+                        what,
+                        broker instanceof ConfigResource resource ? resource.name() : broker,
+                        Problems.text(problem)));
+        return read.found();
+    }
 }

@@ -6,32 +6,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.testkit.fault.ConfigsAdmin;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 final class AdminBrokersTest {
-    
 
     private final Cluster cluster =
             new Cluster(ConfigsAdmin.of(_ -> Map.of()), Duration.ZERO, IllegalStateException::new);
 
     @Test
-void aSilentBrokerDoesNotHideTheOthers() {
-Results<Integer, String> read = new Results<>(Map.of(2, "read"), Map.of(1, new TimeoutException("silent")));
-assertThat(AdminBrokers.readable(cluster, "configs", read)).isEqualTo(Map.of(2, "read"));
-}
+    void aSilentBrokerDoesNotHideTheOthers() {
+        Results<Integer, String> read = new Results<>(Map.of(2, "read"), Map.of(1, new TimeoutException("silent")));
+        assertThat(AdminBrokers.readable(cluster, "configs", read)).isEqualTo(Map.of(2, "read"));
+    }
 
     @Test
     void anErrorOfEveryBrokerFailsTheRequest() {
         RuntimeException denied = new ClusterAuthorizationException("denied");
-        assertThatThrownBy(
-                        () -> AdminBrokers.readable(cluster, "configs", new Results<>(Map.of(), Map.of(1, denied, 2, denied))))
+        assertThatThrownBy(() -> AdminBrokers.readable(
+                        cluster, "configs", new Results<>(Map.of(), Map.of(1, denied, 2, denied))))
                 .hasCause(denied);
     }
 }

@@ -1,26 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.statetopic.cluster.Cluster;
-import org.apache.kafka.common.Node;
-import java.util.Collection;
-import io.kmirrord.statetopic.kafka.Problems;
-import io.kmirrord.statetopic.kafka.Deadline;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.bridge.wire.TransactionQuery;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.AdminTransactions;
-import io.kmirrord.statetopic.kafka.Answers;
+import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.LeaderQuery;
-import io.kmirrord.statetopic.kafka.Threads;
+import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -30,22 +24,25 @@ import org.apache.kafka.common.TopicPartition;
  * @param client the settings of {@code cluster}, which cannot send this request to a chosen broker
  */
 record LeaderTransactions(Cluster cluster, Map<String, Object> client) {
-/** See {@link AdminTransactions#partitions}. */
-Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, Duration timeout) {
-if (partitions.isEmpty()) {
- return Map.of();
-}
-Deadline deadline = Deadline.in(timeout);
-Collection<Node> brokers = cluster.within(timeout).unless(Problems::isSilence, Cluster::brokers).orElse(List.of());
-LeaderQuery query = new LeaderQuery(client, TransactionQuery.RESOURCE);
-// Kafka's network client ignores an interrupt, so it gets a thread of its own.
-Map<TopicPartition, Boolean> found = Calls.await(() -> Calls.start(() -> query.send(brokers, partitions, deadline.left())));
-Set<TopicPartition> rest = new HashSet<>(partitions);
-rest.removeAll(found.keySet());
-Duration left = deadline.left();
-if (!rest.isEmpty() && left.toMillis() > 0) {
- found.putAll(AdminTransactions.partitions(cluster.within(left), rest));
-}
-return found;
-}
+    /** See {@link AdminTransactions#partitions}. */
+    Map<TopicPartition, Boolean> find(Set<TopicPartition> partitions, Duration timeout) {
+        if (partitions.isEmpty()) {
+            return Map.of();
+        }
+        Deadline deadline = Deadline.in(timeout);
+        Collection<Node> brokers = cluster.within(timeout)
+                .unless(Problems::isSilence, Cluster::brokers)
+                .orElse(List.of());
+        LeaderQuery query = new LeaderQuery(client, TransactionQuery.RESOURCE);
+        // Kafka's network client ignores an interrupt, so it gets a thread of its own.
+        Map<TopicPartition, Boolean> found =
+                Calls.await(() -> Calls.start(() -> query.send(brokers, partitions, deadline.left())));
+        Set<TopicPartition> rest = new HashSet<>(partitions);
+        rest.removeAll(found.keySet());
+        Duration left = deadline.left();
+        if (!rest.isEmpty() && left.toMillis() > 0) {
+            found.putAll(AdminTransactions.partitions(cluster.within(left), rest));
+        }
+        return found;
+    }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.statemachine.settings.Names;
@@ -68,8 +68,8 @@ public final class NameConflicts {
         if (candidates.isEmpty()) {
             return source;
         }
-        Map<UUID, String> existing =
-                Calls.explained("cannot list the destination's topics", calls.parts().destination()::topicNames);
+        Map<UUID, String> existing = Calls.explained(
+                "cannot list the destination's topics", calls.parts().destination()::topicNames);
         Map<String, String> unfollowed = unfollowed(calls, facts, candidates, existing);
         return without(source, candidates, TopicNames.of(facts.definition().config()), existing, unfollowed);
     }
@@ -85,8 +85,7 @@ public final class NameConflicts {
         if (names.isEmpty()) {
             return unfollowed;
         }
-        DestinationAccess.Described here =
-                calls.parts().destination().describe(names);
+        DestinationAccess.Described here = calls.parts().destination().describe(names);
         here.topics()
                 .keySet()
                 .forEach(name -> unfollowed.put(
@@ -102,7 +101,9 @@ public final class NameConflicts {
             List<RecordValue.Heartbeat> bridges =
                     new ArrayList<>(await(() -> calls.parts().topic().read(StateView::heartbeats))
                             .values());
-            calls.parts().source().site(calls.mirror())
+            calls.parts()
+                    .source()
+                    .site(calls.mirror())
                     .ifPresent(site -> bridges.addAll(site.heartbeats().values()));
             bridges.stream()
                     .filter(one -> Releases.isRecent(one, calls.nowMs()))

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import io.kmirrord.daemon.shard.Calls;
 import static io.kmirrord.daemon.shard.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.configs.ConfigChange;
 import io.kmirrord.daemon.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.Desired;
@@ -73,8 +73,8 @@ public final class RaisedConfigs {
             standbys.clear();
             settle(stops, read);
             await(() -> calls.state().topic().read(StateView::mirrors))
-                    .forEach(mirror ->
-                            standbys.put(mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
+                    .forEach(mirror -> standbys.put(
+                            mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
         }
         return calls.parts().timing().discovery();
     }

@@ -2,7 +2,7 @@
 /**
  * Reads the client quotas and SCRAM user names of a cluster, for mirrorctl diff.
  *
- * <p>Threads: none of its own. Calls return futures of the Admin client.
+ * <p>Threads: none of its own. Calls block.
  */
 @NullMarked
 package io.kmirrord.daemon.sync.accounts;

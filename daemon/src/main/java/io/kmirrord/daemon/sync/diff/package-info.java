@@ -2,7 +2,7 @@
 /**
  * Compares source and destination for mirrorctl diff, one class for each subject.
  *
- * <p>Threads: comparisons are pure. Reading waits for a cluster on kmirrord-diff.
+ * <p>Threads: comparisons are pure. Reading waits for a cluster on a virtual thread.
  */
 @NullMarked
 package io.kmirrord.daemon.sync.diff;
