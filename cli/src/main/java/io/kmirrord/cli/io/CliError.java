@@ -20,7 +20,7 @@ public enum CliError {
     BAD_SETTINGS(
             1003,
             "invalid settings for mirror '%s':%s",
-            "correct the listed settings and retry; docs/reference/mirror-settings.md has the accepted values"),
+            "correct the listed settings and retry; docs/reference/settings.md has the accepted values"),
     SOURCE_MISSING(
             1004,
             "mirror '%s' has no source",
@@ -66,7 +66,7 @@ public enum CliError {
     NO_PEER(
             1018,
             "this command needs both clusters of mirror '%s' by name: %s",
-            "pass --cluster NAME and --peer NAME; docs/operate/mirrorctl.md explains how to define them"),
+            "pass --cluster NAME and --peer NAME; docs/operate/mirrors.md explains how to define them"),
 
     BAD_CLIENTS(1019, "cannot move the clients of %s: %s", "correct --move-listener or --move-principal, then retry"),
     BAD_RPO(1020, "cannot enforce an RPO limit of '%s'; accepted: 0, or whole seconds from 5s to 24h", "correct --max"),
@@ -246,7 +246,7 @@ public enum CliError {
     NOT_AUTHORIZED(
             3001,
             "not authorized: %s",
-            "grant the permission to the principal in {--command-config}; docs/deploy/security.md lists the ACLs for operators and viewers"),
+            "grant the permission to the principal in {--command-config}; docs/reference/permissions.md lists the ACLs for operators and viewers"),
     FILE_DENIED(3002, "permission denied for file %s", "change the file's permissions, or specify another file"),
     SOURCE_DENIED(
             3003,
