@@ -241,12 +241,12 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
         return responded ? Verdict.RESPONDED : Verdict.CLOSE;
     }
 
-    /** A source that rejects the mirror's credentials, or whose token endpoint is down, may well serve its applications. */
+    /** A source that rejects the mirror's credentials, or whose token endpoint is down, may well serve its applications. A fatal error without a code is local. */
     private static boolean isRejection(Throwable problem) {
         return Problems.unwrap(problem) instanceof WireException wire
                 && (WireException.lacksIssuer(wire)
                         || wire.category() == ErrorCategory.UNAUTHENTICATED
-                        || wire.category() == ErrorCategory.FATAL);
+                        || (wire.category() == ErrorCategory.FATAL && wire.error() != Errors.NONE));
     }
 
     private static boolean hasAllLeaders(ClusterMetadata metadata) {

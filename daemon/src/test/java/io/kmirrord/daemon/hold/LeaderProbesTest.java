@@ -32,6 +32,8 @@ final class LeaderProbesTest {
     @Test
     void aSourceThatDoesNotRespondIsClosed() {
         assertThat(after(new NoBrokerException("no broker responded", null))).isEqualTo(Verdict.CLOSE);
+        assertThat(after(new WireException(ErrorCategory.FATAL, "the client was closed", null)))
+                .isEqualTo(Verdict.CLOSE);
         assertThat(after(new CancellationException())).isEqualTo(Verdict.CLOSE);
     }
 }
