@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Terminal;
-import io.kmirrord.cli.report.ErrorReport;
-import io.kmirrord.cli.verb.ClusterOptions;
-import io.kmirrord.cli.verb.Context;
-import io.kmirrord.cli.verb.Program;
-import io.kmirrord.cli.verb.Verbs;
+import io.kmirrord.cli.base.command.ClusterOptions;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.command.Program;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.Terminal;
+import io.kmirrord.cli.base.report.ErrorReport;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.OutputFormat;
+import io.kmirrord.cli.base.report.ErrorReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli;
 
-import io.kmirrord.cli.io.Console;
+import io.kmirrord.cli.base.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 

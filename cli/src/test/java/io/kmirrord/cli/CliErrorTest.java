@@ -3,8 +3,8 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.ExitCode;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

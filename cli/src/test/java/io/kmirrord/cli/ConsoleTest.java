@@ -3,9 +3,9 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.OutputFormat;
+import io.kmirrord.cli.base.io.TextTable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ package io.kmirrord.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.Durations;
+import io.kmirrord.cli.base.io.Durations;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.Console;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.CommandTarget;
 import io.kmirrord.statemachine.assessment.FindingCode;

@@ -3,10 +3,9 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.verb.Context;
-import io.kmirrord.cli.verb.Program;
-import io.kmirrord.cli.verb.Verbs;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.command.Program;
+import io.kmirrord.cli.base.io.Console;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;

@@ -3,8 +3,8 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.OutputFormat;
 import io.kmirrord.statemachine.settings.Commands;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ package io.kmirrord.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.junit.Golden;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kmirrord.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.base.io.OutputFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

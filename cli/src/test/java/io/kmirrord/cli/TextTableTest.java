@@ -4,7 +4,7 @@ package io.kmirrord.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.base.io.TextTable;
 import org.junit.jupiter.api.Test;
 
 final class TextTableTest {

@@ -5,7 +5,7 @@ import static io.kmirrord.deploy.Archives.awaitLog;
 import static io.kmirrord.deploy.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.testkit.cluster.ApplicationJars;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -2,8 +2,8 @@
 package io.kmirrord.lab;
 
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.VersionProvider;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.VersionProvider;
 import io.kmirrord.lab.bench.BenchCommand;
 import io.kmirrord.lab.demo.DemoCommand;
 import io.kmirrord.lab.sandbox.DownCommand;

@@ -4,9 +4,9 @@ package io.kmirrord.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.io.PrintWriter;

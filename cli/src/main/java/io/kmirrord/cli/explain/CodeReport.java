@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.explain;
 
+import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.cli.explain.Code.Fact;
-import io.kmirrord.cli.report.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

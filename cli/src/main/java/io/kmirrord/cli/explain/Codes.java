@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.explain;
 
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.explain.Code.Fact;
 import io.kmirrord.cli.explain.Code.Kind;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.MoveTable;

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.explain;
 
-import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.report.Explanation;
-import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.base.cluster.Destination;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.operation.Snapshot;
+import io.kmirrord.cli.base.plan.Patterns;
+import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.HashSet;
 import java.util.List;

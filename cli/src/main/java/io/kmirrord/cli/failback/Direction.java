@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.Goal;
-import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.cli.progress.GoalStatus;
-import io.kmirrord.cli.progress.PartitionResult;
+import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.plan.Goal;
+import io.kmirrord.cli.base.plan.Patterns;
+import io.kmirrord.cli.base.plan.Texts;
+import io.kmirrord.cli.base.progress.GoalStatus;
+import io.kmirrord.cli.base.progress.PartitionResult;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
@@ -202,7 +202,7 @@ public final class Direction {
     }
 
     /** Returns the direction that a switchover of these topics leads to. */
-    static Direction afterSwitchover(Side destination, Side source, Collection<String> names) {
+    public static Direction afterSwitchover(Side destination, Side source, Collection<String> names) {
         return new Direction(destination, source, names, true);
     }
 
@@ -235,7 +235,7 @@ public final class Direction {
     }
 
     /** Throws the error, whose values are the mirror and a reason, if a selected topic is stopped for a drill. */
-    void requireNoDrill(String mirror, CliError error) {
+    public void requireNoDrill(String mirror, CliError error) {
         if (!drilled.isEmpty()) {
             String command = "`mirrorctl --cluster " + active.name() + " %s "
                     + drilled.get(0).mirror().mirror();
@@ -266,7 +266,7 @@ public final class Direction {
         return active.name() + " took over " + Texts.some(pending.isEmpty() ? sourceNames(following) : names(pending));
     }
 
-    static List<String> names(List<MirrorTopic> topics) {
+    public static List<String> names(List<MirrorTopic> topics) {
         return topics.stream().map(MirrorTopic::name).toList();
     }
 
@@ -288,7 +288,7 @@ public final class Direction {
     }
 
     /** Returns the topics that the returned cluster does not mirror yet, as the active cluster has them. */
-    List<MirrorTopic> pending() {
+    public List<MirrorTopic> pending() {
         return List.copyOf(pending);
     }
 
@@ -302,7 +302,7 @@ public final class Direction {
     }
 
     /** Returns the topics that the returned cluster already mirrors, as it has them. */
-    List<MirrorTopic> following() {
+    public List<MirrorTopic> following() {
         return List.copyOf(following);
     }
 

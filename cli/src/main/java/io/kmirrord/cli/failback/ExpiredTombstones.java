@@ -3,7 +3,7 @@ package io.kmirrord.cli.failback;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
-import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.base.cluster.TopicLookup;
 import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.util.HashMap;

@@ -2,12 +2,12 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.bridge.truncation.TruncationForecast;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.FromScratch;
-import io.kmirrord.cli.plan.Texts;
-import io.kmirrord.cli.progress.PartitionResult;
-import io.kmirrord.cli.report.ChangeReport;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.plan.Texts;
+import io.kmirrord.cli.base.progress.PartitionResult;
+import io.kmirrord.cli.base.report.ChangeReport;
+import io.kmirrord.cli.start.FromScratch;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Plural;

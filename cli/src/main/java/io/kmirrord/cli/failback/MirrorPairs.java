@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.plan.Patterns;
+import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.RecordValue;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
@@ -12,13 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A topic of a mirror, in its current generation. Immutable. */
-record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
+public record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
 
     static MirrorTopic newer(MirrorTopic one, MirrorTopic two) {
         return one.desired.generation() >= two.desired.generation() ? one : two;
     }
 
-    String name() {
+    public String name() {
         return desired.topic();
     }
 
@@ -34,7 +34,7 @@ record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
     }
 
     /** Returns whether it is meant to follow its source, now or after a resume. */
-    boolean isFollowing() {
+    public boolean isFollowing() {
         return desired.state() != Desired.STOPPED;
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.plan.CreatePlan;
-import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.PrefixedPatterns;
-import io.kmirrord.cli.plan.RestorePlan;
-import io.kmirrord.cli.plan.Texts;
+import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.plan.Patterns;
+import io.kmirrord.cli.base.plan.Texts;
+import io.kmirrord.cli.mirror.CreatePlan;
+import io.kmirrord.cli.mirror.PrefixedPatterns;
+import io.kmirrord.cli.start.RestorePlan;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.codec.RecordSize;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.failback;
 
-import io.kmirrord.cli.cluster.DestinationTopic;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import java.util.Collections;
@@ -43,7 +43,7 @@ public record Side(
         directions = Collections.unmodifiableMap(new HashMap<>(directions));
     }
 
-    Optional<MirrorSnapshot> mirror(String mirror) {
+    public Optional<MirrorSnapshot> mirror(String mirror) {
         return mirrors.stream().filter(one -> one.mirror().equals(mirror)).findFirst();
     }
 
@@ -76,7 +76,7 @@ public record Side(
     }
 
     /** Throws the error, whose values are the mirror and a reason, unless this cluster is the mirror's source. */
-    void requireSourceOf(MirrorSnapshot mirror, CliError error) {
+    public void requireSourceOf(MirrorSnapshot mirror, CliError error) {
         if (!isSourceOf(mirror)) {
             String known = mirror.definition().sourceClusterId();
             throw error.withRemedy(

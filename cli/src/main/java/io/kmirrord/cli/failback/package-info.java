@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Decides a failback or switchover from the state and the offsets of both clusters. Pure. */
+/** {@code mirrorctl failback} and its plan: reverses a mirror between two clusters. */
 @NullMarked
 package io.kmirrord.cli.failback;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.mirror.PrefixedPatterns;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
-import io.kmirrord.cli.plan.PrefixedPatterns;
 import io.kmirrord.statemachine.settings.AclSettings;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.kmirrord.bridge.files.OperatorFiles;
-import io.kmirrord.cli.definitions.YamlNode;
-import io.kmirrord.cli.definitions.YamlNode.Kind;
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.apply.YamlNode;
+import io.kmirrord.cli.apply.YamlNode.Kind;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.mm2.Connector.Entry;
 import io.kmirrord.cli.mm2.Connector.Role;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class Mm2Formats {
      *
      * @param file its name, for messages
      * @throws IOException if properties are malformed
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if JSON or YAML is malformed
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if JSON or YAML is malformed
      */
     static Mm2Input read(String file, String text) throws IOException {
         Mm2Formats formats = new Mm2Formats(file);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.Printable;
@@ -35,7 +35,7 @@ public record Mm2Migration(
      * Converts the text of a file: properties, Kafka Connect JSON or Strimzi resources.
      *
      * @throws IOException if properties are malformed
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, as {@link #of} and if JSON or YAML is malformed
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, as {@link #of} and if JSON or YAML is malformed
      */
     public static Mm2Migration read(String file, String text, Optional<String> wanted) throws IOException {
         return read(file, text, wanted, false);
@@ -56,7 +56,7 @@ public record Mm2Migration(
      *
      * @param file its name, for messages
      * @param wanted the alias of the target; empty if the flows of the file have only one
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if no flow leads to the target, or the flows lead to several clusters
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if no flow leads to the target, or the flows lead to several clusters
      */
     public static Mm2Migration of(String file, Map<String, String> values, Optional<String> wanted) {
         return convert(file, "", Mm2Input.dedicated(values), wanted, false);

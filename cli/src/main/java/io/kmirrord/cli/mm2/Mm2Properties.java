@@ -79,7 +79,7 @@ final class Mm2Properties {
     /**
      * Looks for the line that explains why there are no {@link #flows}.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if there is one
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if there is one
      */
     void rejectMistypedFlows() {
         values.forEach((key, value) -> {

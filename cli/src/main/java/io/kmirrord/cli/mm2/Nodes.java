@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.YamlNode;
-import io.kmirrord.cli.definitions.YamlNode.Kind;
+import io.kmirrord.cli.apply.YamlNode;
+import io.kmirrord.cli.apply.YamlNode.Kind;
 import io.kmirrord.cli.mm2.Connector.Entry;
 import java.util.List;
 import java.util.Map;

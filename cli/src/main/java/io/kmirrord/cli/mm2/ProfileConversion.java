@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorDefinition;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
 import io.kmirrord.statemachine.settings.Printable;
 import java.util.ArrayList;

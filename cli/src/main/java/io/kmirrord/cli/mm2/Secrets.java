@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ final class Secrets {
     /**
      * Rejects a value that could be printed and has swallowed a secret, as happens after a stray backslash.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE
      */
     static void rejectJoined(String file, String key, String value) {
         if (!isSecretKey(key) && JOINED.matcher(value).find()) {

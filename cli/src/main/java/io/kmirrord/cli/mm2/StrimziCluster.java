@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.YamlNode;
+import io.kmirrord.cli.apply.YamlNode;
 import io.kmirrord.cli.mm2.Connector.Entry;
 import io.kmirrord.statetopic.kafka.Jaas;
 import java.util.Locale;

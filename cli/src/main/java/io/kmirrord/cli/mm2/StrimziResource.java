@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mm2;
 
-import io.kmirrord.cli.definitions.YamlNode;
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.apply.YamlNode;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.mm2.Connector.Entry;
 import io.kmirrord.cli.mm2.Connector.Role;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record StrimziResource(String file, YamlNode resource, ConnectorFlows flows) {
     /**
      * Adds the flows.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_FILE, if a mirror names a cluster that the resource does not define
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if a mirror names a cluster that the resource does not define
      */
     void read() {
         YamlNode spec = Nodes.at(resource, "spec");

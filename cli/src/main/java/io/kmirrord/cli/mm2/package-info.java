@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Turns a properties file of MirrorMaker 2 into definitions of mirrors and source profiles. Pure. */
+/**
+ * {@code mirrorctl migrate-mm2}: turns a configuration of MirrorMaker 2 into definitions of mirrors and source profiles.
+ */
 @NullMarked
 package io.kmirrord.cli.mm2;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** RPO limits as a source stores them, and their effects on the other commands. Pure. */
+/** {@code mirrorctl rpo set} and {@code release}: enforced RPO limits. */
 @NullMarked
 package io.kmirrord.cli.rpo;
 

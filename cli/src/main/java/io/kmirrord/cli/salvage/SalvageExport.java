@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
@@ -40,7 +40,7 @@ public record SalvageExport(RecordKey.Salvage key, RecordValue.Salvage salvage) 
      * @param dir created if it does not exist
      * @param segmentBytes the maximum size of a file, unless a single batch is larger
      * @return the files, the manifest last
-     * @throws io.kmirrord.cli.io.CliException SALVAGE_ELSEWHERE, SALVAGE_DAMAGED, EXPORT_EXISTS, FILE_DENIED, BAD_FILE
+     * @throws io.kmirrord.cli.base.io.CliException SALVAGE_ELSEWHERE, SALVAGE_DAMAGED, EXPORT_EXISTS, FILE_DENIED, BAD_FILE
      */
     public List<Path> to(Path dir, long segmentBytes) {
         try {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import io.kmirrord.statetopic.files.Durable;
 import java.io.BufferedOutputStream;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Salvage files on the host where the command runs. */
+/**
+ * {@code mirrorctl salvage list}, {@code show}, {@code export} and {@code prune}: the records that a truncation removed.
+ */
 @NullMarked
 package io.kmirrord.cli.salvage;
 

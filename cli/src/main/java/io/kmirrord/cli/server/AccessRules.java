@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.request.Field;
 import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;

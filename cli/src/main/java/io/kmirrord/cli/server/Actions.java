@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.Consent;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.plan.DefinitionLimits;
-import io.kmirrord.cli.request.Arguments;
-import io.kmirrord.cli.request.Configure;
-import io.kmirrord.cli.request.Field;
-import io.kmirrord.cli.request.LazyState;
-import io.kmirrord.cli.request.Request;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.operation.Consent;
+import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.request.Arguments;
+import io.kmirrord.cli.base.request.Field;
+import io.kmirrord.cli.base.request.LazyState;
+import io.kmirrord.cli.base.request.Request;
+import io.kmirrord.cli.mirror.Configure;
+import io.kmirrord.cli.mirror.DefinitionLimits;
 import java.util.Optional;
 
 /** Turns requests into calls of operations. The fields are checked immediately, and the returned action does the work. */

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.cluster.Destination;
-import io.kmirrord.cli.facts.MirrorSnapshot;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.operation.Snapshot;
-import io.kmirrord.cli.plan.DesiredStatePlan;
-import io.kmirrord.cli.plan.Patterns;
-import io.kmirrord.cli.plan.StateQuota;
-import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.base.cluster.Destination;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.operation.Snapshot;
+import io.kmirrord.cli.base.plan.Patterns;
+import io.kmirrord.cli.base.plan.StateQuota;
+import io.kmirrord.cli.base.request.Field;
+import io.kmirrord.cli.mirror.DesiredStatePlan;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.operation.Endpoint;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.plan.CutDetails;
-import io.kmirrord.cli.plan.FromScratch;
-import io.kmirrord.cli.plan.StopDetails;
-import io.kmirrord.cli.report.ChangeReport;
-import io.kmirrord.cli.report.SetsReport;
+import io.kmirrord.cli.base.plan.CutDetails;
+import io.kmirrord.cli.base.plan.StopDetails;
+import io.kmirrord.cli.base.report.ChangeReport;
+import io.kmirrord.cli.failover.SetsReport;
+import io.kmirrord.cli.start.FromScratch;
 import io.kmirrord.statemachine.view.StartEffects;
 import io.kmirrord.statemachine.view.StartKey;
 import java.util.Set;

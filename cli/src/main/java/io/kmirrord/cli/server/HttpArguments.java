@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.request.Arguments;
-import io.kmirrord.cli.request.Field;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.request.Arguments;
+import io.kmirrord.cli.base.request.Field;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.time.Duration;
 import java.util.List;

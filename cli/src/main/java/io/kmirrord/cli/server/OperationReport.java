@@ -2,12 +2,12 @@
 package io.kmirrord.cli.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Json;
-import io.kmirrord.cli.report.ErrorReport;
-import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.Json;
+import io.kmirrord.cli.base.report.ErrorReport;
+import io.kmirrord.cli.base.report.Report;
 import org.jspecify.annotations.Nullable;
 
 /**

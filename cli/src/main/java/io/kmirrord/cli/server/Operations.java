@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Durations;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.plan.Stamp;
-import io.kmirrord.cli.plan.StateQuota;
-import io.kmirrord.cli.request.LazyState;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Durations;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.plan.Stamp;
+import io.kmirrord.cli.base.plan.StateQuota;
+import io.kmirrord.cli.base.request.LazyState;
 import io.kmirrord.cli.server.http.Slots;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.kafka.Threads;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.plan.ConsistentPlan;
+import io.kmirrord.cli.mirror.ConsistentPlan;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server;
 
-import io.kmirrord.cli.cluster.Destination;
+import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.server.access.Permissions;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.RecordKey;

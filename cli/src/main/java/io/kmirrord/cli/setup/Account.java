@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statemachine.permission.Role;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +33,7 @@ record Account(ClusterFacts cluster, Role role, String principal, boolean create
     /**
      * Returns the accounts of a cluster.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_SETUP if a principal must exist but is not named
+     * @throws io.kmirrord.cli.base.io.CliException BAD_SETUP if a principal must exist but is not named
      */
     static List<Account> of(ClusterFacts cluster, SetupOptions options) {
         boolean source = cluster.name().equals(options.source());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,7 +58,7 @@ record ClientSecurity(
     /**
      * Reads properties with which an Admin client has connected, and their trust store.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG
+     * @throws io.kmirrord.cli.base.io.CliException BAD_CLIENT_CONFIG
      */
     static ClientSecurity of(Map<String, Object> properties) {
         AdminClientConfig config = new AdminClientConfig(properties);

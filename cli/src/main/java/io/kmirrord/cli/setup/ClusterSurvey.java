@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.cluster.AdminSession;
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.cluster.AdminSession;
+import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.statemachine.brokers.FeatureLevel;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.AdminBrokers;
@@ -43,7 +43,7 @@ record ClusterSurvey(Cluster cluster) {
      * Reads a cluster.
      *
      * @param synced selects the groups that the mirror syncs
-     * @throws io.kmirrord.cli.io.CliException UNREACHABLE, LOGIN_REFUSED, NOT_AUTHORIZED, BAD_CLIENT_CONFIG
+     * @throws io.kmirrord.cli.base.io.CliException UNREACHABLE, LOGIN_REFUSED, NOT_AUTHORIZED, BAD_CLIENT_CONFIG
      */
     static ClusterFacts read(String name, StateTopicConfig config, Predicate<String> synced) {
         try (AdminSession session = AdminSession.open(config)) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Printable;
 import java.io.IOException;
@@ -24,7 +24,7 @@ public record Layout(Path out, Path secrets) {
      * Checks the directories, and creates nothing.
      *
      * @param secrets by default, a sibling of {@code out} with the suffix {@code -secrets}
-     * @throws io.kmirrord.cli.io.CliException BAD_SETUP
+     * @throws io.kmirrord.cli.base.io.CliException BAD_SETUP
      */
     public static Layout of(Path out, Optional<Path> secrets) {
         Path real = real(out);

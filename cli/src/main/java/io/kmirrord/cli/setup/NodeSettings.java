@@ -19,7 +19,7 @@ record NodeSettings(BrokerChanges brokers, String topicsAllowed) {
     /**
      * Returns the settings of the clusters that run kmirrord, by name. Blocks.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_SETUP
+     * @throws io.kmirrord.cli.base.io.CliException BAD_SETUP
      */
     static Map<String, NodeSettings> read(Site site, GeneratedDirectory out) throws IOException {
         Map<String, NodeSettings> settings = new LinkedHashMap<>();

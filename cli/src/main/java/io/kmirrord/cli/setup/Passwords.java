@@ -2,8 +2,8 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.bridge.files.OperatorFiles;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.ClientFiles;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.ClientFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class Passwords {
     /**
      * Adds an account, with a random password if it is new, and otherwise with an empty one for the operator to fill in, as for its key store.
      *
-     * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED if the user exists and its password is unknown
+     * @throws io.kmirrord.cli.base.io.CliException SETUP_REJECTED if the user exists and its password is unknown
      */
     void add(Account account) {
         if (Credentials.hasStorePassword(account) && !values.containsKey(account.keyFile())) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorDefinition;
 import io.kmirrord.cli.setup.SetupReport.Result;
 import io.kmirrord.cli.setup.SetupReport.WrittenFile;
 import io.kmirrord.statetopic.TopicPatterns;

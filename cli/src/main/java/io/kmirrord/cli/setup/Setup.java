@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
-import io.kmirrord.cli.definitions.MirrorsFile;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.operation.Endpoint;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorsFile;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.operation.Endpoint;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.GroupSettings;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.plan.CreatePlan;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.mirror.CreatePlan;
 import io.kmirrord.statemachine.permission.Coverage;
 import io.kmirrord.statemachine.permission.Resource;
 import io.kmirrord.statemachine.permission.Role;
@@ -149,7 +149,7 @@ public record SetupOptions(
      * Returns the value of {@code topics.allowed} in a cluster's bridge settings. Only the option changes a list that exists.
      *
      * @param earlier the value that an earlier run has left
-     * @throws io.kmirrord.cli.io.CliException BAD_SETUP if that value excludes some of the topics
+     * @throws io.kmirrord.cli.base.io.CliException BAD_SETUP if that value excludes some of the topics
      */
     String topicsAllowed(Optional<String> earlier) {
         if (!allowedTopics.isEmpty()) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.report.Report;
+import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.statemachine.settings.Commands;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.settings.Printable;

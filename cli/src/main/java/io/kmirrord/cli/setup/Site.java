@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statemachine.permission.Feature;
 import io.kmirrord.statemachine.permission.Grant;
 import io.kmirrord.statemachine.permission.Permission;
@@ -34,7 +34,7 @@ record Site(
     /**
      * Checks the clusters, and completes the options.
      *
-     * @throws io.kmirrord.cli.io.CliException SETUP_REJECTED, BAD_SETUP
+     * @throws io.kmirrord.cli.base.io.CliException SETUP_REJECTED, BAD_SETUP
      */
     static Site of(SetupOptions chosen, ClusterFacts destination, ClusterFacts source) {
         if (destination.id().equals(source.id())) {

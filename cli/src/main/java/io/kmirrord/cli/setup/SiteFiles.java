@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
-import io.kmirrord.cli.definitions.MirrorsYaml;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorsYaml;
 import io.kmirrord.statemachine.permission.Role;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.bridge.files.OperatorFiles;
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class TrustStore {
     /**
      * Returns the trusted certificates as PEM text; empty if the client uses those of the JVM.
      *
-     * @throws io.kmirrord.cli.io.CliException BAD_CLIENT_CONFIG
+     * @throws io.kmirrord.cli.base.io.CliException BAD_CLIENT_CONFIG
      */
     static String pem(AbstractConfig config) {
         Password inline = config.getPassword(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);

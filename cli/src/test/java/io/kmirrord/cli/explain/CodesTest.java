@@ -3,9 +3,9 @@ package io.kmirrord.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.explain.Code.Fact;
 import io.kmirrord.cli.explain.Code.Kind;
-import io.kmirrord.cli.io.CliError;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.assessment.FindingCode;
 import io.kmirrord.statemachine.assessment.RehearsalReason;

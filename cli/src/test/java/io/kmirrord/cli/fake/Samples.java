@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.cli.cluster.DestinationTopic;
+import io.kmirrord.cli.base.cluster.DestinationTopic;
 import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;

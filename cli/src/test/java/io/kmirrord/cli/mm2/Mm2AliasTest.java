@@ -3,7 +3,7 @@ package io.kmirrord.cli.mm2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorDefinition;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ package io.kmirrord.cli.mm2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.cli.mm2.PropertyResult.Kind;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;

@@ -3,13 +3,13 @@ package io.kmirrord.cli.mm2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.definitions.MirrorDefinition;
-import io.kmirrord.cli.definitions.MirrorsFile;
-import io.kmirrord.cli.definitions.MirrorsYaml;
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.apply.MirrorsFile;
+import io.kmirrord.cli.apply.MirrorsYaml;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import io.kmirrord.testkit.junit.Golden;

@@ -3,9 +3,9 @@ package io.kmirrord.cli.mm2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
-import io.kmirrord.cli.io.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

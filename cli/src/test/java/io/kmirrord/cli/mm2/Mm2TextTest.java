@@ -4,7 +4,7 @@ package io.kmirrord.cli.mm2;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.io.CliException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ package io.kmirrord.cli.salvage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.view.RecordKey;

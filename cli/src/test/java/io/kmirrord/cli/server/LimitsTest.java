@@ -3,11 +3,11 @@ package io.kmirrord.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.cli.base.plan.StateQuota;
+import io.kmirrord.cli.base.request.Field;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.Surveys;
-import io.kmirrord.cli.plan.StateQuota;
-import io.kmirrord.cli.request.Field;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

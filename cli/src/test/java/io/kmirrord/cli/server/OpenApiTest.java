@@ -3,7 +3,7 @@ package io.kmirrord.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.statemachine.settings.MirrorSetting;
 import io.kmirrord.statemachine.settings.Setting;
 import io.kmirrord.testkit.junit.Golden;

@@ -3,9 +3,9 @@ package io.kmirrord.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.cli.fake.FakeCluster;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Json;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,7 +4,7 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;

@@ -4,10 +4,10 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.plan.Stamp;
+import io.kmirrord.cli.base.request.LazyState;
 import io.kmirrord.cli.fake.FakeCluster;
-import io.kmirrord.cli.operation.Invocation;
-import io.kmirrord.cli.plan.Stamp;
-import io.kmirrord.cli.request.LazyState;
 import io.kmirrord.statemachine.view.ApiReceipts;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;

@@ -3,7 +3,7 @@ package io.kmirrord.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ClientFiles;
+import io.kmirrord.cli.base.io.ClientFiles;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
 import java.nio.file.Files;

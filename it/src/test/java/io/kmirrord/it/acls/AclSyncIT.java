@@ -4,7 +4,7 @@ package io.kmirrord.it.acls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.acls.AclAnswer;
 import io.kmirrord.daemon.sync.acls.AclRefusal;

@@ -29,6 +29,9 @@ final class ArchitectureTest {
         }
     }
 
+    /** The classes of a feature that read the command line. */
+    private static final String COMMAND = ".*(Command|Verb|Arguments)(\\$.*)?";
+
     private static final String[] BROKER_INTERNALS = {
         "kafka..",
         "org.apache.kafka.controller..",
@@ -115,13 +118,23 @@ final class ArchitectureTest {
             .because("only the daemon on a broker's host uses the bridge socket");
 
     @ArchTest
+    static final ArchRule theBaseOfMirrorctlKnowsNoFeature = noClasses()
+            .that()
+            .resideInAPackage("io.kmirrord.cli.base..")
+            .should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("io.kmirrord.cli..")
+                    .and(JavaClass.Predicates.resideOutsideOfPackage("io.kmirrord.cli.base..")));
+
+    @ArchTest
     static final ArchRule operationsDoNotKnowTheCommandLine = noClasses()
             .that()
-            .resideInAnyPackage("io.kmirrord.cli.operation..", "io.kmirrord.cli.server..")
+            .resideInAPackage("io.kmirrord.cli.*..")
             .and()
-            .haveSimpleNameNotEndingWith("Test")
+            .resideOutsideOfPackages("io.kmirrord.cli.base.command", "io.kmirrord.cli.base.io")
+            .and()
+            .haveNameNotMatching(COMMAND)
             .should()
-            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("picocli..", "io.kmirrord.cli.verb..")
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("picocli..", "io.kmirrord.cli.base.command")
                     .or(JavaClass.Predicates.simpleName("Console")))
             .because("commands parse and print; operations take values and return reports");
 

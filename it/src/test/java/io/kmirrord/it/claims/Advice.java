@@ -2,7 +2,7 @@
 package io.kmirrord.it.claims;
 
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
 import io.kmirrord.it.fixture.Console;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -99,7 +99,8 @@ final class Advice {
         this.notes = notes;
         this.violations = violations;
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter(), true);
-        this.parser = Mirrorctl.commandLine(Context.of(new io.kmirrord.cli.io.Console(nowhere, nowhere)), root -> {});
+        this.parser =
+                Mirrorctl.commandLine(Context.of(new io.kmirrord.cli.base.io.Console(nowhere, nowhere)), root -> {});
     }
 
     /**

@@ -4,7 +4,7 @@ package io.kmirrord.it.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Tour;

@@ -4,7 +4,7 @@ package io.kmirrord.it.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Request;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.BridgeCluster;
 import io.kmirrord.it.fixture.Console;

@@ -11,7 +11,7 @@ import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.PluginJar;

@@ -4,7 +4,7 @@ package io.kmirrord.it.consistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.kmirrord.bridge.client.ClientConfig;
 import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicChanges;
 import io.kmirrord.statemachine.view.StateView;

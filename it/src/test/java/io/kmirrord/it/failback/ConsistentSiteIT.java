@@ -4,7 +4,7 @@ package io.kmirrord.it.failback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;

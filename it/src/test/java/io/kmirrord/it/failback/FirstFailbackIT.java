@@ -3,7 +3,7 @@ package io.kmirrord.it.failback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.limits.SmallVolume;
 import io.kmirrord.testkit.junit.Clusters;
 import org.apache.kafka.common.TopicPartition;

@@ -4,7 +4,7 @@ package io.kmirrord.it.failback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicChanges;
 import io.kmirrord.it.fixture.TopicSettings;

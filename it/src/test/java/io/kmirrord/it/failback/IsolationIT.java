@@ -6,7 +6,7 @@ import static io.kmirrord.it.failback.UnevenSites.eventually;
 import static io.kmirrord.it.failback.UnevenSites.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.bridge.ops.BrokerMeters;
 import io.kmirrord.it.fixture.Leaders;
 import io.kmirrord.it.fixture.LogBytes;

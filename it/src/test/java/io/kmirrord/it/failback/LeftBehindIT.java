@@ -6,7 +6,7 @@ import static io.kmirrord.it.failback.UnevenSites.eventually;
 import static io.kmirrord.it.failback.UnevenSites.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;

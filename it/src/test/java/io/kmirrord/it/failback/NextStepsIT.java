@@ -5,7 +5,7 @@ import static io.kmirrord.it.failback.UnevenSites.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TwoSites;

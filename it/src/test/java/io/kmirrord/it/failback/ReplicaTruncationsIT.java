@@ -10,7 +10,7 @@ import static io.kmirrord.it.failback.UnevenSites.record;
 import static io.kmirrord.it.failback.UnevenSites.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.LogBytes;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;

@@ -5,7 +5,7 @@ import static io.kmirrord.it.failback.UnevenSites.awaitEnd;
 import static io.kmirrord.it.failback.UnevenSites.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;

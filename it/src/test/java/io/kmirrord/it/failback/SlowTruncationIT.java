@@ -4,8 +4,8 @@ package io.kmirrord.it.failback;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.operation.ChangeMode;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.operation.ChangeMode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.cluster.KafkaNode;

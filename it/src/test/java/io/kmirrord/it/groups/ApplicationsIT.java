@@ -4,7 +4,7 @@ package io.kmirrord.it.groups;
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.GroupType;

@@ -6,7 +6,7 @@ import static io.kmirrord.it.fixture.Tour.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.ProducerCommits;
 import io.kmirrord.it.fixture.Clients;

@@ -3,7 +3,7 @@ package io.kmirrord.it.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.sync.groups.AdminGroups;
 import io.kmirrord.daemon.sync.groups.CommittedOffset;

@@ -4,7 +4,7 @@ package io.kmirrord.it.manualchanges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Leaders;

@@ -3,7 +3,7 @@ package io.kmirrord.it.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;

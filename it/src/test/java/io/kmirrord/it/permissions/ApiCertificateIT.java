@@ -4,7 +4,7 @@ package io.kmirrord.it.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -4,8 +4,8 @@ package io.kmirrord.it.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.DaemonPages;

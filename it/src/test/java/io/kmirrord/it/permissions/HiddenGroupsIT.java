@@ -4,8 +4,8 @@ package io.kmirrord.it.permissions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.cluster.KafkaDestinations;
-import io.kmirrord.cli.cluster.TopicLookup;
+import io.kmirrord.cli.base.cluster.KafkaDestinations;
+import io.kmirrord.cli.base.cluster.TopicLookup;
 import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statetopic.StateTopicConfig;

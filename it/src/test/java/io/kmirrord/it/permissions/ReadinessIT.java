@@ -7,7 +7,7 @@ import static io.kmirrord.it.permissions.PrintedAdvice.words;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Metrics;

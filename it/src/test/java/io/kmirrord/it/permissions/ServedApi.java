@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.testkit.compare.ApiSchemas;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.Poll;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;

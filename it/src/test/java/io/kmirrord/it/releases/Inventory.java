@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.bridge.kafka.ops.OperationSettings;
 import io.kmirrord.bridge.server.ServerConfig;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.config.DaemonSetting;
 import io.kmirrord.daemon.monitoring.metrics.Metric;
 import io.kmirrord.lab.Lab;
@@ -35,38 +35,37 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Collects what scripts, dashboards and configuration files can depend on in this build, one item per line. */
 final class Inventory {
-    private static final String REPORT = "io.kmirrord.cli.report.";
     private static final String LAB = "io.kmirrord.lab.";
 
     /** The class of each JSON document, by a name that stays when the class is renamed. */
     private static final Map<String, String> DOCUMENTS = Map.ofEntries(
-            Map.entry("apply", REPORT + "ApplyReport"),
-            Map.entry("change", REPORT + "ChangeReport"),
-            Map.entry("check", REPORT + "CheckReport"),
-            Map.entry("config", REPORT + "ConfigReport"),
+            Map.entry("apply", "io.kmirrord.cli.apply.ApplyReport"),
+            Map.entry("change", "io.kmirrord.cli.base.report.ChangeReport"),
+            Map.entry("check", "io.kmirrord.cli.check.CheckReport"),
+            Map.entry("config", "io.kmirrord.cli.mirror.ConfigReport"),
             Map.entry("demo", LAB + "demo.DemoReport"),
-            Map.entry("describe", REPORT + "DescribeReport"),
-            Map.entry("diff", REPORT + "DiffReport"),
-            Map.entry("error", REPORT + "ErrorReport"),
-            Map.entry("explain", REPORT + "Explanation"),
-            Map.entry("failback", REPORT + "FailbackReport"),
-            Map.entry("history", REPORT + "HistoryReport"),
-            Map.entry("lag", REPORT + "LagReport"),
-            Map.entry("list", REPORT + "ListReport"),
-            Map.entry("migrate-mm2", REPORT + "MigrationReport"),
-            Map.entry("plan", REPORT + "PlanReport"),
-            Map.entry("recovery-point", REPORT + "RecoveryPointReport"),
-            Map.entry("salvage-export", REPORT + "SalvageExportReport"),
-            Map.entry("salvage-list", REPORT + "SalvageListReport"),
-            Map.entry("salvage-prune", REPORT + "PruneReport"),
-            Map.entry("salvage-show", REPORT + "SalvageRow"),
+            Map.entry("describe", "io.kmirrord.cli.status.DescribeReport"),
+            Map.entry("diff", "io.kmirrord.cli.sync.DiffReport"),
+            Map.entry("error", "io.kmirrord.cli.base.report.ErrorReport"),
+            Map.entry("explain", "io.kmirrord.cli.explain.Explanation"),
+            Map.entry("failback", "io.kmirrord.cli.failback.FailbackReport"),
+            Map.entry("history", "io.kmirrord.cli.status.HistoryReport"),
+            Map.entry("lag", "io.kmirrord.cli.status.LagReport"),
+            Map.entry("list", "io.kmirrord.cli.status.ListReport"),
+            Map.entry("migrate-mm2", "io.kmirrord.cli.mm2.MigrationReport"),
+            Map.entry("plan", "io.kmirrord.cli.failover.PlanReport"),
+            Map.entry("recovery-point", "io.kmirrord.cli.base.report.RecoveryPointReport"),
+            Map.entry("salvage-export", "io.kmirrord.cli.salvage.SalvageExportReport"),
+            Map.entry("salvage-list", "io.kmirrord.cli.salvage.SalvageListReport"),
+            Map.entry("salvage-prune", "io.kmirrord.cli.salvage.PruneReport"),
+            Map.entry("salvage-show", "io.kmirrord.cli.salvage.replay.SalvageRow"),
             Map.entry("sandbox", LAB + "sandbox.SandboxReport"),
             Map.entry("sandbox-down", LAB + "sandbox.DownCommand$Stopped"),
             Map.entry("setup", "io.kmirrord.cli.setup.SetupReport"),
-            Map.entry("state", REPORT + "StateReport"),
-            Map.entry("sync", REPORT + "SyncNowReport"),
-            Map.entry("verify", REPORT + "VerifyReport"),
-            Map.entry("verify-request", "io.kmirrord.cli.request.Verify$Acknowledgement"));
+            Map.entry("state", "io.kmirrord.cli.state.StateReport"),
+            Map.entry("sync", "io.kmirrord.cli.sync.SyncNowReport"),
+            Map.entry("verify", "io.kmirrord.cli.verify.VerifyReport"),
+            Map.entry("verify-request", "io.kmirrord.cli.verify.Verify$Acknowledgement"));
 
     private static final Pattern TABLE = Pattern.compile("new TextTable\\(((?:\\s*\"[^\"]*\",?)+)");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");

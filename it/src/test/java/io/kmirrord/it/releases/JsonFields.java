@@ -4,7 +4,7 @@ package io.kmirrord.it.releases;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.Json;
 import java.util.ArrayList;
 import java.util.List;
 

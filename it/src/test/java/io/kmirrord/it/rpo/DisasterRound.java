@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.cli.base.rpo.RpoEffects;
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Leaders;

@@ -7,8 +7,8 @@ import static io.kmirrord.it.rpo.LinkedSites.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.rpo.RpoEffects;
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;

@@ -6,9 +6,9 @@ import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
 import static io.kmirrord.it.rpo.LinkedSites.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Console;

@@ -5,7 +5,7 @@ import static io.kmirrord.it.rpo.LinkedSites.ACCEPTED;
 import static io.kmirrord.it.rpo.LinkedSites.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.cli.base.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;

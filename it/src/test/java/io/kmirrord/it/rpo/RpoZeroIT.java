@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.rpo.RpoEffects;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.rpo.RpoEffects;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;

@@ -3,7 +3,7 @@ package io.kmirrord.it.sourcefaults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Equality;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.SavedRecords;

@@ -4,7 +4,7 @@ package io.kmirrord.it.sourceprofiles;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Committed;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;

@@ -5,7 +5,7 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.testkit.junit.Clusters;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.VersionProvider;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.VersionProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.verb.Context;
+import io.kmirrord.cli.base.command.Context;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.lab.bench.ClusterPair.Side;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import java.io.IOException;

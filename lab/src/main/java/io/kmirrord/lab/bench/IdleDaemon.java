@@ -2,8 +2,8 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.testkit.mirror.BridgeJar;
 import io.kmirrord.testkit.process.JavaCommand;
 import java.io.File;

@@ -3,7 +3,7 @@ package io.kmirrord.lab.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import io.kmirrord.cli.io.Console;
+import io.kmirrord.cli.base.io.Console;
 import io.kmirrord.lab.site.Cleanup;
 import java.io.IOException;
 import java.io.UncheckedIOException;

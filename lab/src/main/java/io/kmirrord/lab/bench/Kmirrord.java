@@ -3,9 +3,9 @@ package io.kmirrord.lab.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.bench;
 
-import io.kmirrord.cli.io.VersionProvider;
+import io.kmirrord.cli.base.io.VersionProvider;
 import io.kmirrord.testkit.process.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.demo;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.demo;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.OrderProducer;
 import io.kmirrord.lab.site.ReversibleSite;
 import io.kmirrord.lab.site.Site;

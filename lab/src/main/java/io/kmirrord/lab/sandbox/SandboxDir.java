@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.sandbox;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.lab.site.Trees;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.sandbox;
 
-import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.io.TextTable;
+import io.kmirrord.cli.base.io.OutputFormat;
+import io.kmirrord.cli.base.io.TextTable;
 import io.kmirrord.lab.site.SiteSecurity;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.sandbox;
 
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.io.VersionProvider;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.OutputFormat;
+import io.kmirrord.cli.base.io.VersionProvider;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

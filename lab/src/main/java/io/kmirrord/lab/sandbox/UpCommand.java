@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.sandbox;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.OutputFormat;
-import io.kmirrord.cli.io.VersionProvider;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.OutputFormat;
+import io.kmirrord.cli.base.io.VersionProvider;
 import io.kmirrord.lab.site.Cleanup;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.lab.site.SiteOptions;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.site;
 
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.io.CliException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

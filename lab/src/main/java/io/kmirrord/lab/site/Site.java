@@ -2,9 +2,9 @@
 package io.kmirrord.lab.site;
 
 import io.kmirrord.cli.Mirrorctl;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Console;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Console;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.testkit.cluster.ClusterStartException;
 import io.kmirrord.testkit.cluster.KafkaCluster;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.site;
 
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
 import java.util.stream.Collectors;

@@ -3,7 +3,7 @@ package io.kmirrord.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.Console;
+import io.kmirrord.cli.base.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -3,7 +3,7 @@ package io.kmirrord.lab.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.cli.io.OutputFormat;
+import io.kmirrord.cli.base.io.OutputFormat;
 import io.kmirrord.testkit.junit.Golden;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ package io.kmirrord.lab.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.lab.Capture;
 import io.kmirrord.lab.site.SiteSpec;
 import io.kmirrord.testkit.process.ProcessSpec;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.access;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.Json;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.statetopic.kafka.Jaas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.access;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;

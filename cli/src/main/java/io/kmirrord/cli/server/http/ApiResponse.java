@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.http;
 
-import io.kmirrord.cli.io.CliError;
-import io.kmirrord.cli.io.CliException;
-import io.kmirrord.cli.io.ExitCode;
-import io.kmirrord.cli.report.ErrorReport;
+import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.ExitCode;
+import io.kmirrord.cli.base.report.ErrorReport;
 import java.util.Map;
 
 /** An HTTP response, whose body is sent as JSON. Immutable. */

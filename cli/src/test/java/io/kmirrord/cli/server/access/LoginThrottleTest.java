@@ -4,7 +4,7 @@ package io.kmirrord.cli.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.cli.io.CliError;
+import io.kmirrord.cli.base.io.CliError;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
