@@ -69,8 +69,8 @@
       <id>mutation</id>
       <!-- PIT reads these properties, so the command line can replace them. -->
       <properties>
-        <targetClasses>io.kmirrord.daemon.consistent.plan.*</targetClasses>
-        <targetTests>io.kmirrord.daemon.consistent.plan.*Test</targetTests>
+        <targetClasses>io.kmirrord.daemon.coordinator.consistent.plan.*</targetClasses>
+        <targetTests>io.kmirrord.daemon.coordinator.consistent.plan.*Test</targetTests>
         <!-- Every surviving mutant would repeat its seeded histories. -->
         <excludedTestClasses>*.PlannerModelTest</excludedTestClasses>
       </properties>

@@ -3,9 +3,9 @@ package io.kmirrord.daemon;
 
 import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
-import io.kmirrord.daemon.partition.EffectObserver;
-import io.kmirrord.daemon.rescue.LocalFailover;
-import io.kmirrord.daemon.rescue.LocalRelease;
+import io.kmirrord.daemon.datapath.partition.EffectObserver;
+import io.kmirrord.daemon.node.rescue.LocalFailover;
+import io.kmirrord.daemon.node.rescue.LocalRelease;
 import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.IOException;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon;
 
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateRecord;

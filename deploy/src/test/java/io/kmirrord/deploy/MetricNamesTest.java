@@ -3,7 +3,7 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.monitoring.metrics.Metric;
+import io.kmirrord.daemon.node.monitoring.metrics.Metric;
 import io.kmirrord.statemachine.StateName;
 import java.io.IOException;
 import java.nio.file.Files;

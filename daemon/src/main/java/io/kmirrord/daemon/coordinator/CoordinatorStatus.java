@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator;
 
+import io.kmirrord.daemon.coordinator.sync.groups.GroupSync;
 import io.kmirrord.daemon.coordinator.watch.Unowned;
-import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.statemachine.assessment.Finding;
 import java.util.List;
 import java.util.Map;

@@ -2,20 +2,20 @@
 package io.kmirrord.daemon.coordinator;
 
 import io.kmirrord.daemon.config.CleanupConfig;
-import io.kmirrord.daemon.consistent.Clients;
-import io.kmirrord.daemon.consistent.ConsistentMirror;
 import io.kmirrord.daemon.coordinator.cleanup.StateCleanup;
+import io.kmirrord.daemon.coordinator.consistent.Clients;
+import io.kmirrord.daemon.coordinator.consistent.ConsistentMirror;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatMonitor;
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatProbes;
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.requests.OldRequests;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupSync;
 import io.kmirrord.daemon.coordinator.topics.StartCheck;
 import io.kmirrord.daemon.coordinator.watch.ReplicaOrders;
 import io.kmirrord.daemon.coordinator.watch.Watchdog;
-import io.kmirrord.daemon.shard.TaskThread;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
-import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.daemon.threads.TaskThread;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statemachine.assessment.Finding;
 import io.kmirrord.statemachine.view.CheckOutcome;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.coordinator.sync.SourceClosedException;
+import io.kmirrord.daemon.coordinator.sync.accounts.AdminAccounts;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.acls.AdminAcls;
+import io.kmirrord.daemon.coordinator.sync.acls.SourceAcls;
+import io.kmirrord.daemon.coordinator.sync.configs.AdminConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.SourceValues;
+import io.kmirrord.daemon.coordinator.sync.groups.AdminGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.daemon.sync.SourceClosedException;
-import io.kmirrord.daemon.sync.accounts.AdminAccounts;
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
-import io.kmirrord.daemon.sync.acls.AdminAcls;
-import io.kmirrord.daemon.sync.acls.SourceAcls;
-import io.kmirrord.daemon.sync.configs.AdminConfigs;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.configs.SourceValues;
-import io.kmirrord.daemon.sync.groups.AdminGroups;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.permission.Role;

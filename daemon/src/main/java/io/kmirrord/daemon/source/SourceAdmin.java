@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
-import io.kmirrord.daemon.sync.acls.SourceAcls;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.acls.SourceAcls;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source;
 
-import io.kmirrord.daemon.shard.CpuShare;
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.CpuShare;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.NoBrokerException;

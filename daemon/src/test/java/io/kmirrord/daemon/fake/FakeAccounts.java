@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.threads.Calls;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.acls.AclAnswer;
-import io.kmirrord.daemon.sync.acls.AclCaller;
-import io.kmirrord.daemon.sync.acls.AclRefusal;
-import io.kmirrord.daemon.sync.acls.ClusterAcls;
-import io.kmirrord.daemon.sync.acls.UserAnswer;
+import io.kmirrord.daemon.coordinator.sync.acls.AclAnswer;
+import io.kmirrord.daemon.coordinator.sync.acls.AclCaller;
+import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
+import io.kmirrord.daemon.coordinator.sync.acls.ClusterAcls;
+import io.kmirrord.daemon.coordinator.sync.acls.UserAnswer;
+import io.kmirrord.daemon.threads.Calls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

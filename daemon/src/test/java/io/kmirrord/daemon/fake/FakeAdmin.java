@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.acls.SourceAcls;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
-import io.kmirrord.daemon.sync.acls.SourceAcls;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statemachine.permission.Grantee;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.CommitRefusal;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
-import io.kmirrord.daemon.sync.groups.GroupCommits;
-import io.kmirrord.daemon.sync.groups.GroupList;
+import io.kmirrord.daemon.coordinator.sync.groups.CommitRefusal;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupCommits;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
+import io.kmirrord.daemon.threads.Calls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

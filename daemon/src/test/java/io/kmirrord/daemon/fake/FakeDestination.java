@@ -4,7 +4,7 @@ package io.kmirrord.daemon.fake;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.Undrained;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.sync.configs.ReplicaViews;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;

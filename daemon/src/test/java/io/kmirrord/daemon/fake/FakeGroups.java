@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
-import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.GroupMember;
-import io.kmirrord.daemon.sync.groups.GroupOffsets;
-import io.kmirrord.daemon.sync.groups.GroupScope;
-import io.kmirrord.daemon.sync.groups.LogRange;
-import io.kmirrord.daemon.sync.groups.LogRanges;
-import io.kmirrord.daemon.sync.groups.LogStarts;
-import io.kmirrord.daemon.sync.groups.OffsetsLog;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupMember;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupOffsets;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
+import io.kmirrord.daemon.coordinator.sync.groups.LogRange;
+import io.kmirrord.daemon.coordinator.sync.groups.LogRanges;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
+import io.kmirrord.daemon.coordinator.sync.groups.OffsetsLog;
+import io.kmirrord.daemon.threads.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

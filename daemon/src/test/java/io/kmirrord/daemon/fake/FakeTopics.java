@@ -3,10 +3,10 @@ package io.kmirrord.daemon.fake;
 
 import io.kmirrord.daemon.coordinator.job.SourceAccess;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.size;
 
-import io.kmirrord.daemon.monitoring.metrics.EngineMetrics;
+import io.kmirrord.daemon.node.monitoring.metrics.EngineMetrics;
 import io.kmirrord.statemachine.decision.FailureCode;
 
 /** Discards the metrics of an engine. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.size;
 
-import io.kmirrord.daemon.partition.SourceClients;
-import io.kmirrord.daemon.partition.SourceConnection;
+import io.kmirrord.daemon.datapath.partition.SourceClients;
+import io.kmirrord.daemon.datapath.partition.SourceConnection;
 import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.client.NettyWireClient;

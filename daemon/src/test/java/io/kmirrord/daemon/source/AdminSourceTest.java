@@ -3,9 +3,9 @@ package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.coordinator.sync.SourceClosedException;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.daemon.sync.SourceClosedException;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.testkit.fault.ClosedPort;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.WireException;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.acls.AclAnswer;
-import io.kmirrord.daemon.sync.acls.AclRefusal;
-import io.kmirrord.daemon.sync.acls.AdminAcls;
+import io.kmirrord.daemon.coordinator.sync.acls.AclAnswer;
+import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
+import io.kmirrord.daemon.coordinator.sync.acls.AdminAcls;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;

@@ -4,7 +4,7 @@ package io.kmirrord.it.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ShareGroups;
 import io.kmirrord.statemachine.brokers.BrokerComparison;

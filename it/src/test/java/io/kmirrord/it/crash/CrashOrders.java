@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.it.crash;
 
-import io.kmirrord.daemon.partition.EffectObserver;
-import io.kmirrord.daemon.partition.MirrorPartition;
+import io.kmirrord.daemon.datapath.partition.EffectObserver;
+import io.kmirrord.daemon.datapath.partition.MirrorPartition;
 import io.kmirrord.statemachine.EffectName;
 import java.io.IOException;
 import java.io.UncheckedIOException;

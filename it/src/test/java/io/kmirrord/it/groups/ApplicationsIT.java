@@ -5,9 +5,9 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.AdminGroups;
-import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.groups.AdminGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;

@@ -3,13 +3,13 @@ package io.kmirrord.it.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.AdminGroups;
-import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.GroupScope;
-import io.kmirrord.daemon.sync.groups.GroupType;
-import io.kmirrord.daemon.sync.groups.TruncatedReaders;
-import io.kmirrord.daemon.sync.groups.TruncatedReaders.Reader;
+import io.kmirrord.daemon.coordinator.sync.groups.AdminGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.groups.TruncatedReaders;
+import io.kmirrord.daemon.coordinator.sync.groups.TruncatedReaders.Reader;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.ProducerCommits;
+import io.kmirrord.daemon.coordinator.sync.groups.ProducerCommits;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;

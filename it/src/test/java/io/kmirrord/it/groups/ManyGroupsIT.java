@@ -4,11 +4,11 @@ package io.kmirrord.it.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.groups.AdminGroups;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
-import io.kmirrord.daemon.sync.groups.GroupType;
-import io.kmirrord.daemon.sync.groups.ProducerCommits;
+import io.kmirrord.daemon.coordinator.sync.groups.AdminGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.groups.ProducerCommits;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Places;

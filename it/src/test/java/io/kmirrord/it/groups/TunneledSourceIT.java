@@ -4,10 +4,10 @@ package io.kmirrord.it.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
 import io.kmirrord.daemon.source.AdminSource;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.source.profile.SourceProfile;
-import io.kmirrord.daemon.sync.groups.GroupScope;
 import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Mirrors;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.cli.base.cluster.KafkaDestinations;
 import io.kmirrord.cli.base.cluster.TopicLookup;
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statemachine.brokers.GroupFeature;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.AdminBrokers;

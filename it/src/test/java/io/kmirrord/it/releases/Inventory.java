@@ -10,7 +10,7 @@ import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.Console;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.daemon.config.DaemonSetting;
-import io.kmirrord.daemon.monitoring.metrics.Metric;
+import io.kmirrord.daemon.node.monitoring.metrics.Metric;
 import io.kmirrord.lab.Lab;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.settings.MirrorSetting;

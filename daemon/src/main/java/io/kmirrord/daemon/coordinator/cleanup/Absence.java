@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator.cleanup;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.SourceCalls;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.threads.Calls;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.statemachine.view.BridgeCondition;
 import io.kmirrord.statemachine.view.Releases;
 import java.time.Duration;

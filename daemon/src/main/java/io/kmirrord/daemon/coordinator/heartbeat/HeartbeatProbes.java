@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.heartbeat;
 
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.StateWriter;

@@ -8,7 +8,7 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.view.DaemonRequest;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.configs.ReplicaViews;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statetopic.cluster.AdminBrokers;
 import io.kmirrord.statetopic.cluster.Cluster;
@@ -40,7 +40,7 @@ import org.apache.kafka.common.Uuid;
  * Implements {@link DestinationAccess} with a client and a producer id drain, which the caller owns.
  *
  * @param client the settings of {@code cluster}, for requests to a chosen broker
- * @param plainTopic see {@link io.kmirrord.daemon.sync.configs.DestinationConfigs}
+ * @param plainTopic see {@link io.kmirrord.daemon.coordinator.sync.configs.DestinationConfigs}
  */
 public record AdminDestination(Cluster cluster, ProducerIdDrain drain, Map<String, Object> client, String plainTopic)
         implements DestinationAccess {

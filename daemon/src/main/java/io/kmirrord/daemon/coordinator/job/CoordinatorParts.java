@@ -2,14 +2,14 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.ControllerCalls;
-import io.kmirrord.daemon.shard.EventQueue;
-import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
-import io.kmirrord.daemon.sync.acls.ClusterAcls;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.GroupCommits;
-import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.MirrorState;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.acls.ClusterAcls;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupCommits;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.controller.DrainReport;
-import io.kmirrord.daemon.sync.configs.ReplicaViews;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;

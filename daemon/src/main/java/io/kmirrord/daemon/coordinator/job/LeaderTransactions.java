@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.bridge.wire.TransactionQuery;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.AdminTransactions;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.LeaderQuery;

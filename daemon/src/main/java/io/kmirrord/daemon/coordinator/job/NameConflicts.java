@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.Names;
 import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statemachine.view.Clauses;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.daemon.shard.Calls;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.cluster.Results;
 import java.util.HashMap;

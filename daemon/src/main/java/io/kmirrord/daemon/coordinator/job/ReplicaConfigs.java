@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.daemon.sync.configs.DestinationConfigs;
-import io.kmirrord.daemon.sync.configs.ReplicaViews;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
-import io.kmirrord.daemon.sync.groups.Brokers;
-import io.kmirrord.daemon.sync.groups.NetworkBrokers;
+import io.kmirrord.daemon.coordinator.sync.configs.DestinationConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.Brokers;
+import io.kmirrord.daemon.coordinator.sync.groups.NetworkBrokers;
 import io.kmirrord.statetopic.cluster.Cluster;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.coordinator.sync.MirrorState;
+import io.kmirrord.daemon.coordinator.sync.SourceClosedException;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
-import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.daemon.sync.SourceClosedException;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.view.FormerMirror;
 import io.kmirrord.statemachine.view.Hop;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
+import io.kmirrord.daemon.coordinator.sync.acls.AclTexts;
+import io.kmirrord.daemon.coordinator.sync.acls.TopicGrants;
+import io.kmirrord.daemon.coordinator.sync.acls.WriteScope;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.daemon.sync.acls.AclTexts;
-import io.kmirrord.daemon.sync.acls.TopicGrants;
-import io.kmirrord.daemon.sync.acls.WriteScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.daemon.sync.groups.GroupOffsets;
-import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupOffsets;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.Risk;

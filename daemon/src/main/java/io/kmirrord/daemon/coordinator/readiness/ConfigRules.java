@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.daemon.sync.configs.ExpectedConfigs.Harm;
-import io.kmirrord.daemon.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.coordinator.sync.configs.ExpectedConfigs.Harm;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.assessment.Risk;

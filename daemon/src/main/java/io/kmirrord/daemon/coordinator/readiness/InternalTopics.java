@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;

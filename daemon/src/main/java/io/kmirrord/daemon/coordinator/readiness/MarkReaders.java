@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.GroupMember;
-import io.kmirrord.daemon.sync.groups.GroupOffsets;
-import io.kmirrord.daemon.sync.groups.GroupScope;
+import io.kmirrord.daemon.coordinator.sync.MirrorState;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupMember;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupOffsets;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.view.MarkDelivery;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.Releases;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.daemon.sync.acls.AclTexts;
-import io.kmirrord.daemon.sync.acls.TopicGrants;
+import io.kmirrord.daemon.coordinator.sync.acls.AclTexts;
+import io.kmirrord.daemon.coordinator.sync.acls.TopicGrants;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
 import io.kmirrord.statemachine.settings.Commands;

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;
 import io.kmirrord.statemachine.codec.ReadinessCodec;

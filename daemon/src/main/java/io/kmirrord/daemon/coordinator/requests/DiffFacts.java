@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
-import io.kmirrord.daemon.sync.PartitionMaps;
-import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.configs.ConfigPlan;
-import io.kmirrord.daemon.sync.configs.ConfigSync;
-import io.kmirrord.daemon.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
+import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigPlan;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigSync;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.MirrorSettings;

@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
+import io.kmirrord.daemon.coordinator.sync.Rounds;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupSync;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.groups.GroupSync;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;
 import io.kmirrord.statemachine.view.Skipped;

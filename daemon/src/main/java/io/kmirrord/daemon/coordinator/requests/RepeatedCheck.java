@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.time.Duration;

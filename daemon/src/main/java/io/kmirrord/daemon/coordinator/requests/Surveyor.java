@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.NameConflicts;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.sync.diff.Reading;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.LogRanges;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.diff.Reading;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.LogRanges;
-import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.ComparisonCode;

@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.sync.Rounds;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupSync;
 import io.kmirrord.daemon.coordinator.watch.LostBeginnings;
-import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.groups.GroupSync;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.survey.SourceSurvey;
 import io.kmirrord.statemachine.view.DaemonRequest.PromotionCheck;

@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.sync.Rounds;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
 import io.kmirrord.daemon.coordinator.topics.DiscoveryJob;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
-import io.kmirrord.daemon.sync.groups.LogStarts;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.settings.NameList;
 import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;

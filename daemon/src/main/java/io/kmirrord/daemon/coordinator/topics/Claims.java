@@ -6,7 +6,7 @@ import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.MirrorFacts;
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.daemon.sync.configs.RetentionConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.RetentionConfigs;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.codec.RecordSize;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
@@ -10,9 +10,9 @@ import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.PartitionMaps;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.daemon.shard.NoAnswerException;
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.SourcePosition;

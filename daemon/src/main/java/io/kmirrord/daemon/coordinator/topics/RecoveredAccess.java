@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
-import io.kmirrord.daemon.dispatch.NodeRequests;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.shard.TaskThread;
-import io.kmirrord.daemon.sync.Denials;
-import io.kmirrord.daemon.sync.acls.AclRefusal;
-import io.kmirrord.daemon.sync.acls.LocalAccess;
+import io.kmirrord.daemon.coordinator.sync.Denials;
+import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
+import io.kmirrord.daemon.coordinator.sync.acls.LocalAccess;
+import io.kmirrord.daemon.node.dispatch.NodeRequests;
+import io.kmirrord.daemon.threads.NoAnswerException;
+import io.kmirrord.daemon.threads.TaskThread;
 import io.kmirrord.statemachine.permission.Grantee;
 import io.kmirrord.statemachine.view.DaemonRequest.RestrictRecovered;
 import io.kmirrord.statemachine.view.RecordValue;

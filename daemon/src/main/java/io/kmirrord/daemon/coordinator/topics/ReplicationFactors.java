@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.Denials;
+import io.kmirrord.daemon.coordinator.sync.Denials;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.permission.Permission;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import io.kmirrord.daemon.sync.configs.RetentionConfigs;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.RetentionConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statemachine.settings.NameList;
 import java.util.List;

@@ -2,15 +2,15 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.coordinator.sync.SourceClosedException;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.RetentionConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.TimestampConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.SourceClosedException;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.RetentionConfigs;
-import io.kmirrord.daemon.sync.configs.TimestampConfigs;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statemachine.settings.ConfigSettings;

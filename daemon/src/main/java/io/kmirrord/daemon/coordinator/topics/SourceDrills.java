@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.topics;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statemachine.view.StateView;

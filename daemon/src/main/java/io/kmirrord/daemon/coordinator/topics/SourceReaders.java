@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.bridge.wire.AccessQuery;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.coordinator.sync.SourceClosedException;
+import io.kmirrord.daemon.coordinator.sync.acls.AclAnswer;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.sync.SourceClosedException;
-import io.kmirrord.daemon.sync.acls.AclAnswer;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.brokers.BrokerConfig;
 import io.kmirrord.statetopic.access.AclIndex;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.bridge.wire.Request.CreateTopic;
@@ -13,12 +13,12 @@ import io.kmirrord.daemon.coordinator.job.NameConflicts;
 import io.kmirrord.daemon.coordinator.job.NodeCheck;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.coordinator.sync.Denials;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.RaisedRetention;
 import io.kmirrord.daemon.source.SourceTopic;
-import io.kmirrord.daemon.sync.Denials;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.RaisedRetention;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.settings.MirrorSettings;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request.CreateTopic;
 import io.kmirrord.daemon.controller.ControllerCalls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.ConfigSettings;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.bridge.wire.Request.CreateTopic;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.Denials;
-import io.kmirrord.daemon.sync.configs.ConfigChange;
-import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.coordinator.sync.Denials;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigChange;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statemachine.permission.Role;

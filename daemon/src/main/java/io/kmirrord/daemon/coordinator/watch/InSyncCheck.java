@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.CpuShare;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.threads.CpuShare;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.assessment.Assessment;

@@ -2,14 +2,14 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.ReportWriter;
-import io.kmirrord.daemon.sync.Rounds;
-import io.kmirrord.daemon.sync.SyncReports;
-import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.LogStarts;
-import io.kmirrord.daemon.sync.groups.RetainedRecords;
+import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.daemon.coordinator.sync.ReportWriter;
+import io.kmirrord.daemon.coordinator.sync.Rounds;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.sync.configs.DeclaredConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
+import io.kmirrord.daemon.coordinator.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Commands;

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.sync.MirrorState;
-import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.ConfigChange;
-import io.kmirrord.daemon.sync.configs.ConfigRefusal;
-import io.kmirrord.daemon.sync.configs.MinInSyncRules;
+import io.kmirrord.daemon.coordinator.sync.MirrorState;
+import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigChange;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.coordinator.sync.configs.MinInSyncRules;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.settings.ConfigSettings;

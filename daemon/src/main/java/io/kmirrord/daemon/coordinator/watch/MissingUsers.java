@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.permission.Permission;

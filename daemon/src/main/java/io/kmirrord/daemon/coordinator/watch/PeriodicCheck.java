@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.CpuShare;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.ReportWriter;
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.sync.ReportWriter;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
+import io.kmirrord.daemon.threads.CpuShare;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;

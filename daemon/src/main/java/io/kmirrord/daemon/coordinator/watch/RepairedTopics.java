@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
-import io.kmirrord.daemon.sync.groups.ClusterGroups;
-import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.coordinator.sync.configs.DeclaredConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.view.ConfigDrift;
 import java.util.Collections;

@@ -2,13 +2,13 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.DeclaredConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.RetentionConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
+import io.kmirrord.daemon.coordinator.sync.groups.RetainedRecords;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.DeclaredConfigs;
-import io.kmirrord.daemon.sync.configs.RetentionConfigs;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
-import io.kmirrord.daemon.sync.groups.LogStarts;
-import io.kmirrord.daemon.sync.groups.RetainedRecords;
 import io.kmirrord.statemachine.assessment.SyncReason;
 import io.kmirrord.statemachine.settings.Plural;
 import io.kmirrord.statemachine.view.Clauses;

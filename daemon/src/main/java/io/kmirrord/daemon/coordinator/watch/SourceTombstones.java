@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.Calls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.configs.ClusterConfigs;
-import io.kmirrord.daemon.sync.configs.ConfigAnswer;
-import io.kmirrord.daemon.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
+import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.StateRecord;

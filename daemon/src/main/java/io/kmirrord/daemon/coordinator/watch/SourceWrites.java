@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.watch;
 
-import static io.kmirrord.daemon.shard.Calls.await;
+import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
+import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
 import io.kmirrord.daemon.coordinator.topics.StartScope;
 import io.kmirrord.daemon.coordinator.topics.TopicIdentity;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.sync.PresentStates;
-import io.kmirrord.daemon.sync.groups.LogStarts;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.NoAnswerException;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.settings.Precaution;
 import io.kmirrord.statemachine.stage.MirroredTopic;
 import io.kmirrord.statemachine.stage.MirroredTopics;

@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
-import io.kmirrord.daemon.shard.NoAnswerException;
-import io.kmirrord.daemon.sync.ReportWriter;
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.sync.ReportWriter;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
 import io.kmirrord.statemachine.view.RecordKey;

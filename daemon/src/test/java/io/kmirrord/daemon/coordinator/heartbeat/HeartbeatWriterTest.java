@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.fake.FakeBridge;
 import io.kmirrord.daemon.fake.FakeStateTopic;
-import io.kmirrord.daemon.shard.EventQueue;
+import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.StateCodec;
 import io.kmirrord.statemachine.settings.AllowedAddresses;

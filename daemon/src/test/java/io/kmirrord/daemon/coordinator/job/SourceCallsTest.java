@@ -4,12 +4,12 @@ package io.kmirrord.daemon.coordinator.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.daemon.coordinator.sync.MirrorState;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
-import io.kmirrord.daemon.shard.Calls;
 import io.kmirrord.daemon.source.SourceAdmin;
-import io.kmirrord.daemon.sync.MirrorState;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.statemachine.view.RecordValue;
 import java.lang.reflect.Proxy;

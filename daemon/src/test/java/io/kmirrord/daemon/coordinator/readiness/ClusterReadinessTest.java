@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.job.SourceSite;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
-import io.kmirrord.daemon.sync.configs.ReplicaDrift;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;

@@ -4,13 +4,13 @@ package io.kmirrord.daemon.coordinator.readiness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.sync.acls.AclTexts;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeGroups;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.daemon.sync.acls.AclTexts;
-import io.kmirrord.daemon.sync.configs.ReplicaDrift;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.ReadinessItem.Step;

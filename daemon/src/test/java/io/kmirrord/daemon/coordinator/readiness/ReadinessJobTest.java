@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
+import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupMember;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
-import io.kmirrord.daemon.sync.acls.AclRefusal;
-import io.kmirrord.daemon.sync.configs.ReplicaDrift;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
-import io.kmirrord.daemon.sync.groups.GroupList;
-import io.kmirrord.daemon.sync.groups.GroupMember;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.assessment.ReadinessItem;
 import io.kmirrord.statemachine.assessment.Risk;

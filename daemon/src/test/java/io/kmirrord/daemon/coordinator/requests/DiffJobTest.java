@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.fake.FakeAdmin;
-import io.kmirrord.daemon.sync.acls.AclRefusal;
-import io.kmirrord.daemon.sync.configs.ConfigRefusal;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.Desired;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.daemon.sync.groups.GroupType;
-import io.kmirrord.daemon.sync.groups.OffsetsLeft;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
+import io.kmirrord.daemon.coordinator.sync.groups.OffsetsLeft;
 import io.kmirrord.statemachine.view.Skipped;
 import java.util.List;
 import java.util.Map;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.requests.Obstacle.Cause;
+import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
+import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
 import io.kmirrord.daemon.fake.FakeAdmin;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
-import io.kmirrord.daemon.sync.groups.CommittedOffset;
-import io.kmirrord.daemon.sync.groups.GroupList;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.StateName;

@@ -7,7 +7,7 @@ import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.DaemonRequest;

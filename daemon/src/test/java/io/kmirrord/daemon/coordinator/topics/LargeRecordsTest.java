@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.daemon.sync.SyncReports;
+import io.kmirrord.daemon.coordinator.sync.SyncReports;
 import io.kmirrord.statemachine.codec.Decoded;
 import io.kmirrord.statemachine.codec.RecordSize;
 import io.kmirrord.statemachine.codec.StateCodec;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.daemon.sync.configs.ConfigRefusal;
+import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.assessment.Finding;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.daemon.sync.configs.DriftWatch;
+import io.kmirrord.daemon.coordinator.sync.configs.DriftWatch;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.view.RecordKey;

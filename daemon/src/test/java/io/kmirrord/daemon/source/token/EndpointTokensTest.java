@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.kmirrord.daemon.monitoring.http.MonitoringServer;
+import io.kmirrord.daemon.node.monitoring.http.MonitoringServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

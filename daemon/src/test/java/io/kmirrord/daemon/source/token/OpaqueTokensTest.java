@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.kmirrord.daemon.monitoring.http.MonitoringServer;
+import io.kmirrord.daemon.node.monitoring.http.MonitoringServer;
 import io.kmirrord.protocol.security.TokenLogin;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.TokenAuthority;

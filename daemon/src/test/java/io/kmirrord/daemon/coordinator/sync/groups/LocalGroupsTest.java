@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.kmirrord.daemon.coordinator.sync.groups;
+
+import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.A0;
+import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.A1;
+import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.testkit.mirror.StateValues;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Group {@code g} was synced at offset 20, and is then used on the destination. */
+final class LocalGroupsTest {
+    private final GroupsFixture site = new GroupsFixture(Map.of());
+    private GroupSync sync = site.sync(site.commits(), GroupType.CONSUMER, 1);
+
+    @BeforeEach
+    void synced() {
+        site.source.commit("g", A0, at(20, 3));
+        round();
+    }
+
+    private List<Skipped> round() {
+        return sync.rounds().now();
+    }
+
+    private void leaveAndAdvanceTheSource() {
+        site.here.kind("g", GroupList.Kind.EMPTY);
+        site.source.commit("g", A0, at(80, 3));
+    }
+
+    private void assertLocalAt(long offset) {
+        leaveAndAdvanceTheSource();
+        assertThat(round()).extracting(Skipped::name, Skipped::reason).containsExactly(tuple("g", "GROUP_ON_BOTH"));
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(offset, 3));
+    }
+
+    private void assertSynced() {
+        leaveAndAdvanceTheSource();
+        assertThat(round()).isEmpty();
+        assertThat(site.here.committed("g", A0)).isEqualTo(at(80, 3));
+    }
+
+    @Test
+    void aGroupThatRestartsIsNotAdvancedUntilItsOffsetsAreDeleted() {
+        site.here.assign("g", A0);
+        round();
+        site.source.commit("g", A1, at(0, 3));
+        assertLocalAt(20);
+        assertThat(site.here.committed("g", A1)).isNull();
+
+        sync = site.sync(site.commits(), GroupType.CONSUMER, 2);
+        assertLocalAt(20);
+        assertThat(round().getFirst().text())
+                .contains(
+                        "`kafka-consumer-groups.sh --bootstrap-server DESTINATION --delete-offsets --group g --topic a`");
+
+        site.here.delete("g", Set.of(A0));
+        assertSynced();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCommitWithoutMembersMakesAGroupLocal(GroupType type) {
+        sync = site.sync(site.commits(), type, 1);
+        round();
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        site.here.commit("g", A0, at(30, 3));
+        assertLocalAt(30);
+    }
+
+    @Test
+    void aMemberThatCameAndWentBetweenRoundsMakesAGroupLocal() {
+        site.here.join("g");
+        assertLocalAt(20);
+    }
+
+    @Test
+    void aGroupThatRanOnTheDestinationFirstIsLocal() {
+        site.here.commit("late", A0, at(30, 3));
+        site.source.commit("late", A0, at(80, 3));
+        assertThat(round()).extracting(Skipped::reason).containsExactly("GROUP_ON_BOTH");
+        assertThat(site.here.committed("late", A0)).isEqualTo(at(30, 3));
+    }
+
+    @Test
+    void syncedOffsetsOfAGroupThatReturnsToTheSourceDoNotCount() {
+        site.source.commit("later", A0, at(30, 3));
+        round();
+        site.source.unlist("later");
+        site.source.delete("later");
+        site.source.hide(".*");
+        round();
+        site.source.hide();
+        site.source.commit("later", A0, at(40, 3));
+        assertThat(round()).isEmpty();
+        assertThat(site.here.committed("later", A0)).isEqualTo(at(40, 3));
+    }
+
+    @Test
+    void membersThatReadOtherTopicsDoNotCount() {
+        site.here.assign("g", new TopicPartition("local", 0));
+        site.here.join("g");
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void aGroupThatHasMovedToTheDestinationIsNoFinding() {
+        site.here.assign("g", A0);
+        site.here.commit("g", A0, at(30, 3));
+        assertThat(round()).extracting(Skipped::reason).containsExactly("GROUP_ACTIVE");
+        site.source.kind("g", GroupList.Kind.ACTIVE);
+        assertThat(round()).extracting(Skipped::reason).containsExactly("GROUP_ACTIVE", "GROUP_ON_BOTH");
+    }
+
+    @Test
+    void aDrillAndMembersThatOutlastItDoNotCount() {
+        site.here.assign("g", A0);
+        site.here.join("g");
+        round();
+        site.here.commit("g", A0, at(30, 3));
+        site.generation(8);
+        round();
+        site.here.commit("g", A0, at(35, 3));
+        round();
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void aDrillOfAnotherTopicDoesNotCount() {
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "tested", 7, 0, "op"),
+                StateValues.topic(new UUID(2, 2), Desired.STOPPED, false, false, 0));
+        site.topic.put(new RecordKey.Drill("m", "tested"), new RecordValue.Drill(7, List.of(), 0));
+        site.here.assign("g", A0);
+        site.here.join("g");
+        site.here.commit("g", A0, at(30, 3));
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void membersFromBeforeTheStartCountOnceTheyKeepCommitting() {
+        site.here.assign("g", A0);
+        site.generation(8);
+        round();
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        site.here.commit("g", A0, at(35, 3));
+        assertLocalAt(35);
+    }
+
+    @Test
+    void anAbortedSwitchoverDoesNotCount() {
+        sync.forMove(Set.of(A0, A1), true);
+        site.here.assign("g", A0);
+        site.here.join("g");
+        site.here.commit("g", A0, at(30, 3));
+        round();
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void theLastCommitOfThePreviousCoordinatorDoesNotCount() {
+        sync = site.sync(site.commits(), GroupType.CONSUMER, 2);
+        round();
+        site.here.commit("g", A0, at(30, 3));
+        assertSynced();
+    }
+}

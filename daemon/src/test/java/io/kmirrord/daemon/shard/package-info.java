@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Tests of the threads of a daemon. */
-@NullMarked
-package io.kmirrord.daemon.shard;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Tests of the sync of group offsets. */
-@NullMarked
-package io.kmirrord.daemon.sync.groups;
-
-import org.jspecify.annotations.NullMarked;
