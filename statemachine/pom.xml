@@ -26,8 +26,8 @@
       <id>mutation</id>
       <!-- PIT reads these properties, so the command line can replace them. -->
       <properties>
-        <targetClasses>~io\.kmirrord\.statemachine\.[A-Z].*,io.kmirrord.statemachine.decision.*,io.kmirrord.statemachine.assessment.*</targetClasses>
-        <targetTests>io.kmirrord.statemachine.*Test</targetTests>
+        <targetClasses>~io\.kmirrord\.statemachine\.[A-Z].*,io.kmirrord.statemachine.decision.*,io.kmirrord.model.assessment.*</targetClasses>
+        <targetTests>io.kmirrord.statemachine.*Test,io.kmirrord.model.*Test</targetTests>
         <!-- Slow tests of other code. Every surviving mutant that they execute would repeat them. -->
         <excludedTestClasses>*.ArchitectureTest,*.codec.*,*.StateViewTest</excludedTestClasses>
       </properties>

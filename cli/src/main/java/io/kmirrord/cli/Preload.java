@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli;
 
-import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.model.codec.StateCodec;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.lang.management.ManagementFactory;
 import org.apache.kafka.clients.consumer.ConsumerConfig;

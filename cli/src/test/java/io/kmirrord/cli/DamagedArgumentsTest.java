@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.VerbFixture;
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import java.util.ArrayList;

@@ -7,10 +7,10 @@ import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.VerbFixture;
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Records from another writer: no record that readers accept makes a command fail, for this mirror or another. */
 final class DamagedRecordsTest {
     private static final Path RECORDS =
-            Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/statemachine/codec/records.jsonl");
+            Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/model/codec/records.jsonl");
 
     private static final int COMMANDS = 6;
     /** Most of this memory is allocated by the command-line parser, regardless of the record. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.Console;
 import io.kmirrord.cli.base.io.OutputFormat;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

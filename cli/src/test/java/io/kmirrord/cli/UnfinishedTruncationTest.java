@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
@@ -18,7 +19,6 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.PlannedCut;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

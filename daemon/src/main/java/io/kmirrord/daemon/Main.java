@@ -6,7 +6,7 @@ import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.datapath.partition.EffectObserver;
 import io.kmirrord.daemon.node.rescue.LocalFailover;
 import io.kmirrord.daemon.node.rescue.LocalRelease;
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.io.IOException;
 import java.io.PrintStream;

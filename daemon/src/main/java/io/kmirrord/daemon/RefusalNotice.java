@@ -3,9 +3,9 @@ package io.kmirrord.daemon;
 
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
 import io.kmirrord.daemon.threads.EventQueue;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;

@@ -3,7 +3,7 @@ package io.kmirrord.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.model.assessment.FindingCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

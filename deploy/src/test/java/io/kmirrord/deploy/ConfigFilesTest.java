@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.Versions;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static io.kmirrord.deploy.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.cluster.ApplicationJars;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaVersion;

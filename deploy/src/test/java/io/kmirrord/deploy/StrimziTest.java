@@ -4,7 +4,7 @@ package io.kmirrord.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.security.SiteAcls;
 import java.io.IOException;
 import java.nio.file.Files;

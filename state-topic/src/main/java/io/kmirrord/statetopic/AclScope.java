@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.AclRule;
-import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.model.settings.AclRule;
+import io.kmirrord.model.settings.AclSettings;
+import io.kmirrord.model.settings.Names;
 import java.util.List;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.resource.PatternType;

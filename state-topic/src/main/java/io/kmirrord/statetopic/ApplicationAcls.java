@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.view.JournalStart;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.TransactionUse;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.view.JournalStart;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.TransactionUse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

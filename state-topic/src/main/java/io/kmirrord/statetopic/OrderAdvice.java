@@ -2,10 +2,10 @@
 package io.kmirrord.statetopic;
 
 import com.google.re2j.Pattern;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.StateView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
+import io.kmirrord.model.view.RpoPolicy;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RpoPolicy;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.model.settings.Names;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

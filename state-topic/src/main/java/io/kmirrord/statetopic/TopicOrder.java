@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.model.settings.OrderSetting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

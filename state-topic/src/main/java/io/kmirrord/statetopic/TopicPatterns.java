@@ -3,8 +3,8 @@ package io.kmirrord.statetopic;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.Printable;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -4,8 +4,8 @@ package io.kmirrord.statetopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.statemachine.settings.AclRule;
-import io.kmirrord.statemachine.settings.AclSettings;
+import io.kmirrord.model.settings.AclRule;
+import io.kmirrord.model.settings.AclSettings;
 import java.util.List;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;

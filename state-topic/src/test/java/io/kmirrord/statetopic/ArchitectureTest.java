@@ -20,6 +20,7 @@ final class ArchitectureTest {
             .resideInAnyPackage(
                     "io.kmirrord.statetopic..",
                     "io.kmirrord.statemachine..",
+                    "io.kmirrord.model..",
                     "org.apache.kafka.clients..",
                     "org.apache.kafka.common..",
                     "com.google.re2j",

@@ -3,15 +3,15 @@ package io.kmirrord.statetopic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.view.JournalStart;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.TransactionUse;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.view.JournalStart;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.TransactionUse;
 import io.kmirrord.statetopic.Consistency.Journal;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.kmirrord.statetopic;
 import static io.kmirrord.statetopic.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;

@@ -6,9 +6,9 @@ import static io.kmirrord.statetopic.Waiting.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.statetopic.export.StateExport;

@@ -4,8 +4,8 @@ package io.kmirrord.statetopic;
 import static io.kmirrord.statetopic.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.client.StateClients;
 import java.io.IOException;
 import java.util.HashMap;

@@ -6,8 +6,8 @@ import static io.kmirrord.statetopic.Waiting.get;
 import static io.kmirrord.statetopic.Waiting.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.Health.State;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;

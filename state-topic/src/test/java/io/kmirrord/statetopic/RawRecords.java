@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic;
 
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ package io.kmirrord.statetopic;
 import static io.kmirrord.statetopic.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import java.util.ArrayList;

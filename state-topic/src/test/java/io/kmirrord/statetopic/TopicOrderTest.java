@@ -4,8 +4,8 @@ package io.kmirrord.statetopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static io.kmirrord.statetopic.Waiting.get;
 import static io.kmirrord.statetopic.Waiting.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import io.kmirrord.statetopic.client.StateClients;
 import java.util.ArrayList;

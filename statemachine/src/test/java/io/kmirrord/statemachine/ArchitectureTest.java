@@ -9,7 +9,9 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** Checks that the state machine stays pure: no clock, thread, I/O or logging, and Jackson in only one package. */
-@AnalyzeClasses(packages = "io.kmirrord.statemachine", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = {"io.kmirrord.statemachine", "io.kmirrord.model"},
+        importOptions = ImportOption.DoNotIncludeTests.class)
 final class ArchitectureTest {
 
     @ArchTest
@@ -20,17 +22,17 @@ final class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.kmirrord.statemachine",
-                    "io.kmirrord.statemachine.assessment",
-                    "io.kmirrord.statemachine.brokers",
+                    "io.kmirrord.model.assessment",
+                    "io.kmirrord.model.brokers",
                     "io.kmirrord.statemachine.decision",
-                    "io.kmirrord.statemachine.diff",
-                    "io.kmirrord.statemachine.permission",
-                    "io.kmirrord.statemachine.verify",
-                    "io.kmirrord.statemachine.settings",
-                    "io.kmirrord.statemachine.stage",
-                    "io.kmirrord.statemachine.survey",
+                    "io.kmirrord.model.diff",
+                    "io.kmirrord.model.permission",
+                    "io.kmirrord.model.verify",
+                    "io.kmirrord.model.settings",
+                    "io.kmirrord.model.stage",
+                    "io.kmirrord.model.survey",
                     "java.util.regex",
-                    "io.kmirrord.statemachine.view",
+                    "io.kmirrord.model.view",
                     "java.lang",
                     "java.lang.invoke",
                     "java.lang.runtime",

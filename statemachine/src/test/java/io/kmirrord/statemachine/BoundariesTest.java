@@ -4,9 +4,9 @@ package io.kmirrord.statemachine;
 import static io.kmirrord.statemachine.Walk.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.model.assessment.Loss;
+import io.kmirrord.model.assessment.Quantity;
+import io.kmirrord.model.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.CutDecision;
 import io.kmirrord.statemachine.decision.EpochExchange;
 import io.kmirrord.statemachine.decision.EpochStart;

@@ -4,8 +4,8 @@ package io.kmirrord.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.model.assessment.Loss;
+import io.kmirrord.model.assessment.SourceEnd;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.FollowedStart;

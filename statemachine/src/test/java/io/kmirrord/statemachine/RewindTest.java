@@ -6,11 +6,11 @@ import static io.kmirrord.statemachine.Walk.log;
 import static io.kmirrord.statemachine.Walk.rewind;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.ReplicaLog;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

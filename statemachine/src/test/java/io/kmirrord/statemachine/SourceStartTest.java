@@ -3,10 +3,10 @@ package io.kmirrord.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import io.kmirrord.cli.base.plan.Stamp;
 import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.cli.mirror.AddressCheck;
 import io.kmirrord.cli.mirror.DeletePlan;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

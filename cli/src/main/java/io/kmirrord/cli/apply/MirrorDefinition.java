@@ -2,11 +2,11 @@
 package io.kmirrord.cli.apply;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.settings.Spelling;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RpoPolicy;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.SourceSettings;
+import io.kmirrord.model.settings.Spelling;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.RpoPolicy;
+import io.kmirrord.model.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.model.view.RpoPolicy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.check;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.StateView;
 import java.util.List;
 import java.util.Map;
 

@@ -2,12 +2,12 @@
 package io.kmirrord.cli.check;
 
 import io.kmirrord.cli.check.ReadinessReport.Item;
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Precaution;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.Risk;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Precaution;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,11 +2,11 @@
 package io.kmirrord.cli.drill;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.DrillEnd;
-import io.kmirrord.statemachine.view.DrillOffsets;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.DrillEnd;
+import io.kmirrord.model.view.DrillOffsets;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateView;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@
 package io.kmirrord.cli.explain;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kmirrord.statemachine.assessment.Move;
-import io.kmirrord.statemachine.assessment.MoveEffect;
-import io.kmirrord.statemachine.assessment.MoveRule;
+import io.kmirrord.model.assessment.Move;
+import io.kmirrord.model.assessment.MoveEffect;
+import io.kmirrord.model.assessment.MoveRule;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.kmirrord.cli.explain;
 
 import io.kmirrord.cli.explain.Code.Fact;
 import io.kmirrord.cli.explain.Code.Kind;
-import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.model.settings.Precaution;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.settings.MirrorSettings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.base.plan.Texts;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

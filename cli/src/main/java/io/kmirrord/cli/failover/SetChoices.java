@@ -2,8 +2,8 @@
 package io.kmirrord.cli.failover;
 
 import io.kmirrord.cli.mirror.SetSelection;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.view.DaemonRequest.ScopedFailover;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;

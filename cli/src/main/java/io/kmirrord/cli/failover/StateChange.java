@@ -17,8 +17,8 @@ import io.kmirrord.cli.base.request.Parameter;
 import io.kmirrord.cli.base.request.Request;
 import io.kmirrord.cli.base.request.Syntax;
 import io.kmirrord.cli.mirror.SetSelection;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Optional;
 

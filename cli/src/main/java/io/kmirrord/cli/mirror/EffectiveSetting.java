@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mirror;
 
-import io.kmirrord.statemachine.settings.MirrorSetting;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Setting;
-import io.kmirrord.statemachine.view.Editions;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.MirrorSetting;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Setting;
+import io.kmirrord.model.view.Editions;
+import io.kmirrord.model.view.RecordValue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

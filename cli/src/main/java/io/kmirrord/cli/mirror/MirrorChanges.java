@@ -15,7 +15,7 @@ import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.cli.check.FailedCheckReport;
 import io.kmirrord.cli.check.PermissionCheck;
 import io.kmirrord.cli.check.SourceCheckRequest;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mirror;
 
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 import io.kmirrord.statetopic.TopicPatterns;
 
 /** The mirror and topics of a move. A suggested command without the selection would open every topic. Immutable. */

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.mirror;
 
 import io.kmirrord.cli.base.plan.Texts;
-import io.kmirrord.statemachine.view.Releases;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.Releases;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.Consistency;
 import java.util.List;
 import java.util.Optional;

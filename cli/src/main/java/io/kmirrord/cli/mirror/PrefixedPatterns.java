@@ -2,9 +2,9 @@
 package io.kmirrord.cli.mirror;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.settings.TopicNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

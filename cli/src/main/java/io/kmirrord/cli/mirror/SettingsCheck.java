@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.mirror;
 
-import io.kmirrord.statemachine.settings.AclRule;
-import io.kmirrord.statemachine.settings.MarkSettings;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.settings.SettingProblem;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.TopicConfigValues;
+import io.kmirrord.model.settings.AclRule;
+import io.kmirrord.model.settings.MarkSettings;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.settings.SettingProblem;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.TopicConfigValues;
 import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;

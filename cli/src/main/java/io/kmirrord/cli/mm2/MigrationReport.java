@@ -3,7 +3,7 @@ package io.kmirrord.cli.mm2;
 
 import io.kmirrord.cli.apply.MirrorsYaml;
 import io.kmirrord.cli.base.io.TextTable;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Map;

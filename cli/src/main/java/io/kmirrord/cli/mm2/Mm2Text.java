@@ -3,7 +3,7 @@ package io.kmirrord.cli.mm2;
 
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.kmirrord.cli.mm2;
 
 import io.kmirrord.cli.apply.MirrorDefinition;
 import io.kmirrord.cli.mm2.Mm2Properties.Flow;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

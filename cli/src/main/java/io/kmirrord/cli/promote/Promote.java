@@ -12,7 +12,7 @@ import io.kmirrord.cli.base.request.LazyState;
 import io.kmirrord.cli.base.request.Parameter;
 import io.kmirrord.cli.base.request.Request;
 import io.kmirrord.cli.base.request.Syntax;
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.model.view.DaemonRequest;
 import java.time.Duration;
 import java.util.Set;
 

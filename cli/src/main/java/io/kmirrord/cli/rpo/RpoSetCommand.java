@@ -4,7 +4,7 @@ package io.kmirrord.cli.rpo;
 import io.kmirrord.cli.apply.RpoPolicies;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.operation.Consent;
-import io.kmirrord.statemachine.view.RpoPolicy;
+import io.kmirrord.model.view.RpoPolicy;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

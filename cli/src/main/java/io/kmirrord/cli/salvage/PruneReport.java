@@ -5,7 +5,7 @@ import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.base.io.TextTable;
 import io.kmirrord.cli.base.report.LostRecordsReport;
 import io.kmirrord.cli.base.report.Report;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.salvage;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import io.kmirrord.statetopic.files.Durable;
 import java.io.BufferedInputStream;

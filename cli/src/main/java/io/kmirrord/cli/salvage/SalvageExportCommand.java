@@ -3,7 +3,7 @@ package io.kmirrord.cli.salvage;
 
 import io.kmirrord.cli.base.command.MirrorVerb;
 import io.kmirrord.cli.base.facts.Salvages;
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.RecordKey;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.salvage;
 
 import io.kmirrord.cli.base.report.Report;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.List;
 
 /**

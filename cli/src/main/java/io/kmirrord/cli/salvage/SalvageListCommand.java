@@ -6,7 +6,7 @@ import io.kmirrord.cli.base.command.TopicOptions;
 import io.kmirrord.cli.base.report.LostRecordsReport;
 import io.kmirrord.cli.salvage.replay.SalvageRow;
 import io.kmirrord.cli.salvage.replay.UnreplayedSalvages;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;

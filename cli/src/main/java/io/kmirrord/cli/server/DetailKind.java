@@ -6,8 +6,8 @@ import io.kmirrord.cli.base.plan.StopDetails;
 import io.kmirrord.cli.base.report.ChangeReport;
 import io.kmirrord.cli.failover.SetsReport;
 import io.kmirrord.cli.start.FromScratch;
-import io.kmirrord.statemachine.view.StartEffects;
-import io.kmirrord.statemachine.view.StartKey;
+import io.kmirrord.model.view.StartEffects;
+import io.kmirrord.model.view.StartKey;
 import java.util.Set;
 import java.util.stream.Stream;
 

@@ -11,7 +11,7 @@ import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.Json;
 import io.kmirrord.cli.base.request.Field;
 import io.kmirrord.cli.server.http.ApiRequest;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

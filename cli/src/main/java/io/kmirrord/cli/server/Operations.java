@@ -10,7 +10,7 @@ import io.kmirrord.cli.base.plan.Stamp;
 import io.kmirrord.cli.base.plan.StateQuota;
 import io.kmirrord.cli.base.request.LazyState;
 import io.kmirrord.cli.server.http.Slots;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

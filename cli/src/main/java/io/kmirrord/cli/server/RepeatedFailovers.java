@@ -2,10 +2,10 @@
 package io.kmirrord.cli.server;
 
 import io.kmirrord.cli.mirror.ConsistentPlan;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -35,7 +35,7 @@ import io.kmirrord.cli.sync.Sync;
 import io.kmirrord.cli.sync.SyncNowReport;
 import io.kmirrord.cli.verify.Verify;
 import io.kmirrord.cli.verify.VerifyReport;
-import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.model.permission.Permission;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;

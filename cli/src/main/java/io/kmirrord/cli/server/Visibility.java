@@ -3,11 +3,11 @@ package io.kmirrord.cli.server;
 
 import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.server.access.Permissions;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

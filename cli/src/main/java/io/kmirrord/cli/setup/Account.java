@@ -2,7 +2,7 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.permission.Coverage;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.permission.Coverage;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.settings.NameList;
 import io.kmirrord.statetopic.ApplicationAcls;
 import io.kmirrord.statetopic.access.FollowedAcls;
 import java.util.List;

@@ -2,11 +2,11 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.setup.SetupReport.Step;
-import io.kmirrord.statemachine.permission.Coverage;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.permission.Coverage;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

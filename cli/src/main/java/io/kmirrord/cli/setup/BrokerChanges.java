@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.brokers.BrokerComparison;
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.brokers.BrokerDifference;
-import io.kmirrord.statemachine.brokers.BrokerKeys;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.brokers.BrokerComparison;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.BrokerDifference;
+import io.kmirrord.model.brokers.BrokerKeys;
+import io.kmirrord.model.settings.Printable;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.util.ArrayList;
 import java.util.List;

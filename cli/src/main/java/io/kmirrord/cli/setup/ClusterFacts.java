@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.brokers.FeatureLevel;
-import io.kmirrord.statemachine.brokers.GroupFeature;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.FeatureLevel;
+import io.kmirrord.model.brokers.GroupFeature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +33,7 @@ record ClusterFacts(
     static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
 
     /**
-     * The input of a {@link io.kmirrord.statemachine.brokers.BrokerComparison}.
+     * The input of a {@link io.kmirrord.model.brokers.BrokerComparison}.
      *
      * @param configs by broker id; empty if the cluster withholds them
      * @param used by the groups that the mirror syncs

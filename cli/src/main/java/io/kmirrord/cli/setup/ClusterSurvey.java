@@ -3,7 +3,7 @@ package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.base.cluster.AdminSession;
 import io.kmirrord.cli.base.io.CliException;
-import io.kmirrord.statemachine.brokers.FeatureLevel;
+import io.kmirrord.model.brokers.FeatureLevel;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.AdminBrokers;
 import io.kmirrord.statetopic.cluster.Cluster;

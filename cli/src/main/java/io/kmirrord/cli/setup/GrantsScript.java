@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

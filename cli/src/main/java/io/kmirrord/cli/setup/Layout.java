@@ -2,8 +2,8 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.AclSettings;
+import io.kmirrord.model.settings.Commands;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Operation;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Operation;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.permission.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.base.report.Report;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -2,12 +2,12 @@
 package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.settings.MirrorSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.kmirrord.cli.setup;
 
 import io.kmirrord.cli.apply.MirrorDefinition;
 import io.kmirrord.cli.apply.MirrorsYaml;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.start;
 
 import io.kmirrord.cli.base.report.ChangeReport;
-import io.kmirrord.statemachine.view.PreviewOutcome;
+import io.kmirrord.model.view.PreviewOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -14,7 +14,7 @@ import io.kmirrord.cli.base.request.Parameter;
 import io.kmirrord.cli.base.request.Request;
 import io.kmirrord.cli.base.request.Syntax;
 import io.kmirrord.cli.check.ReadinessReport;
-import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.model.assessment.FindingCode;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;

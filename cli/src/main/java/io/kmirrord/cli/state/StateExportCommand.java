@@ -4,7 +4,7 @@ package io.kmirrord.cli.state;
 import io.kmirrord.cli.base.command.ClusterVerb;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.state;
 
 import io.kmirrord.cli.base.report.Report;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 
 /**
  * Output of export and import. Immutable.

@@ -11,7 +11,7 @@ import io.kmirrord.cli.base.report.RpoLimitsReport;
 import io.kmirrord.cli.base.report.StageReport;
 import io.kmirrord.cli.base.report.StageText;
 import io.kmirrord.cli.base.report.Verdict;
-import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.model.assessment.Health;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package io.kmirrord.cli.status;
 
 import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.cli.base.report.FindingReport;
-import io.kmirrord.statemachine.assessment.Finding;
-import io.kmirrord.statemachine.assessment.FormerSource;
-import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
-import io.kmirrord.statemachine.view.HeldTopics;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.assessment.Finding;
+import io.kmirrord.model.assessment.FormerSource;
+import io.kmirrord.model.assessment.UnfinishedSwitchover;
+import io.kmirrord.model.view.HeldTopics;
+import io.kmirrord.model.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

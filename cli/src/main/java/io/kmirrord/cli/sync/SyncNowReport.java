@@ -3,8 +3,8 @@ package io.kmirrord.cli.sync;
 
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.base.report.Report;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.SyncOutcome;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.SyncOutcome;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

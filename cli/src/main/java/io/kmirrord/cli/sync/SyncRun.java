@@ -9,8 +9,8 @@ import io.kmirrord.cli.base.operation.Invocation;
 import io.kmirrord.cli.base.operation.Requests;
 import io.kmirrord.cli.base.plan.Stamp;
 import io.kmirrord.cli.base.plan.StateQuota;
-import io.kmirrord.statemachine.view.DaemonRequest.SyncRequest;
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.DaemonRequest.SyncRequest;
+import io.kmirrord.model.view.RecordKey;
 import java.util.List;
 import java.util.Map;
 

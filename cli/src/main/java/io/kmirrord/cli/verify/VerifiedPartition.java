@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.verify;
 
-import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.model.verify.VerifyPass;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import io.kmirrord.cli.base.plan.OffsetGapPlan;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.VerbFixture;
-import io.kmirrord.statemachine.view.FencedTopic;
+import io.kmirrord.model.view.FencedTopic;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import org.junit.jupiter.api.Test;

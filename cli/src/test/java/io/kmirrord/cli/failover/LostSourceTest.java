@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Scene;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.statemachine.permission.AclList;
-import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.model.permission.AclList;
+import io.kmirrord.model.permission.Grant;
 import io.kmirrord.statetopic.permission.Authorizer;
 import java.util.HashMap;
 import java.util.HashSet;

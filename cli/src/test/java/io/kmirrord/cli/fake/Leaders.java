@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.ClosedPartitions;
+import io.kmirrord.model.view.DaemonRequest.WriteCheck;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.ClosedPartitions;
-import io.kmirrord.statemachine.view.DaemonRequest.WriteCheck;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -2,6 +2,13 @@
 package io.kmirrord.cli.fake;
 
 import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.FencedTopic;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
@@ -19,13 +26,6 @@ import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.FencedTopic;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.nio.charset.StandardCharsets;

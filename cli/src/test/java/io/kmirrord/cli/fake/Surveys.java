@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
-import io.kmirrord.statemachine.codec.OutcomeParts;
-import io.kmirrord.statemachine.codec.SurveyCodec;
-import io.kmirrord.statemachine.survey.SourceSurvey;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.PromotionOutlook;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.OutcomeParts;
+import io.kmirrord.model.codec.SurveyCodec;
+import io.kmirrord.model.survey.SourceSurvey;
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.PromotionOutlook;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.fake.FakeCluster.Run;
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

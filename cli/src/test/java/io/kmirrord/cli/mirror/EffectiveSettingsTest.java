@@ -4,12 +4,12 @@ package io.kmirrord.cli.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.fake.FakeCluster;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.view.Editions;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.view.Editions;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ package io.kmirrord.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.Json;
-import io.kmirrord.statemachine.settings.MirrorSetting;
-import io.kmirrord.statemachine.settings.Setting;
+import io.kmirrord.model.settings.MirrorSetting;
+import io.kmirrord.model.settings.Setting;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.kmirrord.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.brokers.BrokerConfig.Origin;
-import io.kmirrord.statemachine.brokers.FeatureLevel;
-import io.kmirrord.statemachine.brokers.GroupFeature;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.BrokerConfig.Origin;
+import io.kmirrord.model.brokers.FeatureLevel;
+import io.kmirrord.model.brokers.GroupFeature;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

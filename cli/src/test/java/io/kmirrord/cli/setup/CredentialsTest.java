@@ -4,7 +4,7 @@ package io.kmirrord.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.setup.Account.KeyStoreType;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.IssuedCertificate;
 import io.kmirrord.testkit.security.TokenAuthority;

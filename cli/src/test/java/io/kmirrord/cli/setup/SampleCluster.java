@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.setup;
 
-import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.BrokerConfig;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

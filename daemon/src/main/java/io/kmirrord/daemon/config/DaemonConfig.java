@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.config;
 
 import io.kmirrord.bridge.files.OperatorFiles;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.SettingsReader;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.config;
 
+import io.kmirrord.model.settings.Setting;
+import io.kmirrord.model.settings.SettingsTable;
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statemachine.settings.Setting;
-import io.kmirrord.statemachine.settings.SettingsTable;
-import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.config;
 
-import io.kmirrord.statemachine.settings.SettingsReader;
-import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.model.settings.SettingsReader;
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.nio.file.Path;
 import java.util.HashMap;

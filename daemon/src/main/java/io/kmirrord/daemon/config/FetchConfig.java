@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.config;
 
-import io.kmirrord.statemachine.settings.SettingsReader;
+import io.kmirrord.model.settings.SettingsReader;
 
 /**
  * Settings for fetches from sources. Immutable.

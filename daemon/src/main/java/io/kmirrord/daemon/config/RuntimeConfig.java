@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.config;
 
+import io.kmirrord.model.settings.SettingsReader;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statemachine.settings.SettingsReader;
 import java.time.Duration;
 
 /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.controller;
 
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.Objects;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.RetriableException;

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator;
 
 import io.kmirrord.daemon.coordinator.sync.groups.GroupSync;
 import io.kmirrord.daemon.coordinator.watch.Unowned;
-import io.kmirrord.statemachine.assessment.Finding;
+import io.kmirrord.model.assessment.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

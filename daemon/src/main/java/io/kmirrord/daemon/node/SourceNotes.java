@@ -3,10 +3,10 @@ package io.kmirrord.daemon.node;
 
 import io.kmirrord.daemon.source.profile.SourceProfiles;
 import io.kmirrord.daemon.threads.EventQueue;
-import io.kmirrord.statemachine.settings.AllowedAddresses;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.AllowedAddresses;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.SourceSettings;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import java.time.Duration;
 import java.util.List;

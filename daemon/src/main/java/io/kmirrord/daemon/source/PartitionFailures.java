@@ -3,12 +3,12 @@ package io.kmirrord.daemon.source;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;

@@ -5,7 +5,7 @@ import io.kmirrord.daemon.coordinator.sync.accounts.ClusterAccounts;
 import io.kmirrord.daemon.coordinator.sync.acls.SourceAcls;
 import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
-import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.model.permission.Grantee;
 import io.kmirrord.statetopic.cluster.ClusterBrokers;
 import java.time.Duration;
 import java.util.List;

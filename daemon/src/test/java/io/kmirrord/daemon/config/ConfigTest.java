@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.protocol.Backoff;
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statemachine.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

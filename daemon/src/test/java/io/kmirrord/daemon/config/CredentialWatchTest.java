@@ -4,7 +4,7 @@ package io.kmirrord.daemon.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.node.monitoring.http.MonitoringServer;
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.testkit.security.TokenAuthority;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import java.io.IOException;

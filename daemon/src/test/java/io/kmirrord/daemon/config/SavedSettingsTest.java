@@ -4,7 +4,7 @@ package io.kmirrord.daemon.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.daemon.controller.Undrained;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

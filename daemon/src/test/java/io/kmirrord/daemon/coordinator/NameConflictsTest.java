@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

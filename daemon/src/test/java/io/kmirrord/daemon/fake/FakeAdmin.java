@@ -9,7 +9,7 @@ import io.kmirrord.daemon.source.AdminTransactions;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.model.permission.Grantee;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.RecoveryPoint;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

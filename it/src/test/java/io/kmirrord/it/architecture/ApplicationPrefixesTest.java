@@ -3,7 +3,7 @@ package io.kmirrord.it.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.model.settings.Names;
 import java.lang.reflect.Field;
 import org.junit.jupiter.api.Test;
 

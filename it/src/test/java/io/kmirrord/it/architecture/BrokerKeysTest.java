@@ -3,7 +3,7 @@ package io.kmirrord.it.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.brokers.BrokerKeys;
+import io.kmirrord.model.brokers.BrokerKeys;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;

@@ -3,7 +3,7 @@ package io.kmirrord.it.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.permission.Operation;
+import io.kmirrord.model.permission.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class SourceTextTest {
             Set.of("BroadAcls.java", "Destination.java", "Journal.java", "SourceProbe.java", "ToolCommands.java");
 
     private static final Pattern DENIAL = Pattern.compile("AuthorizationException|_AUTHORIZATION_FAILED");
-    private static final Pattern USES_TABLE = Pattern.compile("import (static )?io.kmirrord.statemachine.permission.");
+    private static final Pattern USES_TABLE = Pattern.compile("import (static )?io.kmirrord.model.permission.");
 
     /** These pass a denial on to a caller that prints the grant, or continue without the response. */
     private static final Set<String> CLASSIFY_DENIALS = Set.of(
@@ -132,13 +132,12 @@ final class SourceTextTest {
     void onlyTheRecordOfAResponseLooksUpItsKeys() {
         assertThat(SOURCES.keySet().stream()
                         .filter(path -> path.toString()
-                                .matches(".*/src/main/java/io/kmirrord/(?!lab/|testkit/|statemachine/(view|codec)/).*"))
+                                .matches(".*/src/main/java/io/kmirrord/(?!lab/|testkit/|model/(view|codec)/).*"))
                         .filter(path -> KEY_LOOKUP
                                 .matcher(SOURCES.getOrDefault(path, ""))
                                 .find())
                         .map(path -> path.getFileName().toString()))
-                .as(
-                        "files that look up a detail; add a component to the response's record in statemachine.view instead")
+                .as("files that look up a detail; add a component to the response's record in model.view instead")
                 .containsExactlyInAnyOrderElementsOf(READ_HISTORY);
     }
 
@@ -156,8 +155,10 @@ final class SourceTextTest {
     /** Returns the names of files in the modules that report to operators, other than those of the table of permissions. */
     private static Stream<String> clientFilesWith(Predicate<String> text) {
         return filesWith(text).stream()
-                .filter(path -> path.toString()
-                        .matches(".*/src/main/java/io/kmirrord/(cli|daemon|statetopic|statemachine(?!/permission))/.*"))
+                .filter(
+                        path -> path.toString()
+                                .matches(
+                                        ".*/src/main/java/io/kmirrord/(cli|daemon|statetopic|statemachine|model(?!/permission))/.*"))
                 .map(path -> path.getFileName().toString());
     }
 

@@ -11,7 +11,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.fixture.Sites;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;

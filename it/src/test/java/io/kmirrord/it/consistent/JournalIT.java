@@ -16,7 +16,7 @@ import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.fixture.Sites;
-import io.kmirrord.statemachine.assessment.FindingCode;
+import io.kmirrord.model.assessment.FindingCode;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.cluster.KafkaNode;

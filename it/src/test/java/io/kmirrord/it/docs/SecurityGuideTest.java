@@ -3,12 +3,12 @@ package io.kmirrord.it.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.Operation;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.Operation;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.permission.Target;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.config.DaemonSetting;
-import io.kmirrord.statemachine.settings.MirrorSetting;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Setting;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.SettingsTable;
+import io.kmirrord.model.settings.MirrorSetting;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Setting;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsTable;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicChanges;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.testkit.junit.Clusters;
 import java.util.List;
 import java.util.Map;

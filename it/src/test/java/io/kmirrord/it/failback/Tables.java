@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.Site;
 import io.kmirrord.it.fixture.TopicChanges;
-import io.kmirrord.statemachine.view.TombstoneHistory;
+import io.kmirrord.model.view.TombstoneHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

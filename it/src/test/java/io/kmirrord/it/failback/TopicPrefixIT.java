@@ -8,7 +8,7 @@ import io.kmirrord.it.fixture.Metrics;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.TopicSettings;
 import io.kmirrord.it.fixture.TwoSites;
-import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.model.settings.Names;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;

@@ -14,7 +14,7 @@ import io.kmirrord.it.fixture.MirrorFixture;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.process.Poll;

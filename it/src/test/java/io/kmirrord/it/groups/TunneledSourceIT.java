@@ -14,7 +14,7 @@ import io.kmirrord.it.fixture.Mirrors;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.PluginJar;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.fault.FaultLink;

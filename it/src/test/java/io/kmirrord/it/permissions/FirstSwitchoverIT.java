@@ -11,7 +11,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.DaemonPages;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Site;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.security.CertificateAuthority;

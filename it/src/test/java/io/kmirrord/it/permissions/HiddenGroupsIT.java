@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kmirrord.cli.base.cluster.KafkaDestinations;
 import io.kmirrord.cli.base.cluster.TopicLookup;
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.brokers.GroupFeature;
+import io.kmirrord.model.brokers.GroupFeature;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.cluster.AdminBrokers;
 import io.kmirrord.statetopic.cluster.Cluster;

@@ -3,7 +3,7 @@ package io.kmirrord.it.permissions;
 
 import io.kmirrord.it.fixture.AclTable;
 import io.kmirrord.it.fixture.Console;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;
 import io.kmirrord.testkit.junit.Clusters;

@@ -4,7 +4,7 @@ package io.kmirrord.it.permissions;
 import static io.kmirrord.it.fixture.AdminAnswers.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.cluster.NodeOptions;
 import io.kmirrord.testkit.mirror.Bridges;

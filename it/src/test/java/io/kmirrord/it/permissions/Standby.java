@@ -9,7 +9,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.Sites;
-import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.model.settings.Precaution;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;

@@ -8,7 +8,7 @@ import io.kmirrord.it.fixture.Console;
 import io.kmirrord.it.fixture.DaemonPages;
 import io.kmirrord.it.fixture.Places;
 import io.kmirrord.it.fixture.Records;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.testkit.junit.Clusters;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.cli.mm2.Mm2Migration;
 import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.daemon.source.profile.SourceProfiles;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;

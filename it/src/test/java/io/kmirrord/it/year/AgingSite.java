@@ -5,9 +5,9 @@ import static io.kmirrord.it.fixture.AdminAnswers.answer;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.it.fixture.Site;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.client.StateClients;

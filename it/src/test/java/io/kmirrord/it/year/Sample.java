@@ -4,7 +4,7 @@ package io.kmirrord.it.year;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.it.fixture.DaemonPages;
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.RecordKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

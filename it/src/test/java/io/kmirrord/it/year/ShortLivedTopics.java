@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.it.fixture.AdminAnswers;
 import io.kmirrord.it.fixture.DaemonPages;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordValue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ package io.kmirrord.lab.demo;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.Site;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.workload.PartitionReport;
 import io.kmirrord.testkit.workload.TopicReport;

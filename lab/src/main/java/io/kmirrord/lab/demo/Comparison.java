@@ -4,7 +4,7 @@ package io.kmirrord.lab.demo;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.lab.site.Site;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.ClusterComparison;
 import io.kmirrord.testkit.compare.ClusterReader;

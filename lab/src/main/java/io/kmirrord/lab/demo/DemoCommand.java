@@ -11,7 +11,7 @@ import io.kmirrord.lab.site.ReversibleSite;
 import io.kmirrord.lab.site.Site;
 import io.kmirrord.lab.site.SiteOptions;
 import io.kmirrord.lab.site.SiteSpec;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.testkit.workload.TopicReport;
 import io.kmirrord.testkit.workload.Workload;
 import io.kmirrord.testkit.workload.WorkloadSpec;

@@ -3,7 +3,7 @@ package io.kmirrord.lab.demo;
 
 import io.kmirrord.cli.base.io.OutputFormat;
 import io.kmirrord.cli.base.io.TextTable;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -5,7 +5,7 @@ import io.kmirrord.cli.Mirrorctl;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.io.Console;
 import io.kmirrord.cli.base.io.ExitCode;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.testkit.cluster.ClusterStartException;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaClusterBuilder;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.lab.site;
 
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import io.kmirrord.testkit.security.ClusterSecurity;

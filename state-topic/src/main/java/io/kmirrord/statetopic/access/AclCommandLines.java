@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.access;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.settings.Commands;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.access;
 
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Target;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

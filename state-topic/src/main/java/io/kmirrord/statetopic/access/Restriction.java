@@ -3,9 +3,9 @@ package io.kmirrord.statetopic.access;
 
 import static io.kmirrord.statetopic.access.OwnPrincipals.EVERYONE;
 
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.permission.Target;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.cluster;
 
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.brokers.FeatureLevel;
-import io.kmirrord.statemachine.brokers.GroupFeature;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.FeatureLevel;
+import io.kmirrord.model.brokers.GroupFeature;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.ArrayList;

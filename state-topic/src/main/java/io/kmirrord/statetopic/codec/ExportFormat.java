@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.view.StateRecord;
 import java.io.IOException;
 
 /**

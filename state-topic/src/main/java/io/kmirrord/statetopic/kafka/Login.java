@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.kafka;
 
-import io.kmirrord.statemachine.permission.Grantee;
+import io.kmirrord.model.permission.Grantee;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.permission;
 
-import io.kmirrord.statemachine.permission.AclList;
-import io.kmirrord.statemachine.permission.Grant;
+import io.kmirrord.model.permission.AclList;
+import io.kmirrord.model.permission.Grant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.permission;
 
-import io.kmirrord.statemachine.permission.AclList;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Operation;
-import io.kmirrord.statemachine.permission.Resource;
+import io.kmirrord.model.permission.AclList;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Operation;
+import io.kmirrord.model.permission.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.progress;
 
+import io.kmirrord.model.permission.Permission;
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.permission.Permission;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressNeed;
 import io.kmirrord.statetopic.ProgressReader;

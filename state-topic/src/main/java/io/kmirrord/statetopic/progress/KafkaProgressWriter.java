@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.progress;
 
-import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.model.permission.Permission;
 import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.ProgressWriter;
 import io.kmirrord.statetopic.StateTopicConfig;

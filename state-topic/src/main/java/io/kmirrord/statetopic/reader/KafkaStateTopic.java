@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.reader;
 
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateStats;
 import io.kmirrord.statetopic.StateTopic;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.reader;
 
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.reader;
 
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.reader;
 
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.settings.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;

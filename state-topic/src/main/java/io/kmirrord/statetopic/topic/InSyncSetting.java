@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
-import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.model.permission.Permission;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.kafka.Answers;
 import java.util.List;

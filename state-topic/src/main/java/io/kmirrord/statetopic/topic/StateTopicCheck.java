@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.StatePartitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.view.StatePartitions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.topic;
 
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;

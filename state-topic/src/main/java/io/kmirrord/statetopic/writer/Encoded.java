@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;
 import java.util.ArrayList;

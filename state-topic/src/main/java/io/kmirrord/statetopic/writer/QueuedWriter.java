@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
-import io.kmirrord.statemachine.codec.StateCodec;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.decision.RetryPolicy;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;

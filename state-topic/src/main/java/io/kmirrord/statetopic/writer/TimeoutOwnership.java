@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ClientSettings;

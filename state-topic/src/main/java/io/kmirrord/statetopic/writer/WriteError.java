@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.statetopic.writer;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateTopicException.Reason;

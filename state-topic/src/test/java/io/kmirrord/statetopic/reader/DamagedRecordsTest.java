@@ -3,16 +3,16 @@ package io.kmirrord.statetopic.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.codec.Decoded;
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.codec.Decoded;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class DamagedRecordsTest {
     private static final long NOW = 1_800_000_000_000L;
     private static final Path RECORDS =
-            Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/statemachine/codec/records.jsonl");
+            Path.of("..", "statemachine", "src", "test", "resources", "io/kmirrord/model/codec/records.jsonl");
 
     /** The view is recreated after this many inputs. */
     private static final int OF_A_VIEW = 100;

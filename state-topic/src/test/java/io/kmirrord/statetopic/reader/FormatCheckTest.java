@@ -3,7 +3,7 @@ package io.kmirrord.statetopic.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statetopic.reader.FormatCheck.Verdict;
 import java.util.List;
 import java.util.Optional;

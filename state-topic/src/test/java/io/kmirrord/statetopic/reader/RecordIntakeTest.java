@@ -3,11 +3,11 @@ package io.kmirrord.statetopic.reader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.codec.StateCodec;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.StateCodec;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
 package io.kmirrord.testkit.fuzz;
 
 import com.sun.management.ThreadMXBean;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.lang.management.ManagementFactory;
 import java.util.HexFormat;
 import java.util.SplittableRandom;

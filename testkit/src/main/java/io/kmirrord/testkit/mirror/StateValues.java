@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.mirror;
 
+import io.kmirrord.model.view.BridgeCondition;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rehearsal;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.BridgeCondition;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rehearsal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

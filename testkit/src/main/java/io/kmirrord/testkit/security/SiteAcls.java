@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.security;
 
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.simulation;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.FenceSeen;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

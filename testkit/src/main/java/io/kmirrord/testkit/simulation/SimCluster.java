@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.simulation;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.FencePhase;
@@ -8,10 +12,6 @@ import io.kmirrord.statemachine.FenceSeen;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.decision.EpochStart;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.testkit.simulation;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.DesiredState;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
@@ -16,8 +18,6 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statemachine.decision.LocalLog;
 import io.kmirrord.statemachine.decision.ReplicaLog;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

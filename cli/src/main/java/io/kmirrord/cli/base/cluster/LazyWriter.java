@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.cluster;
 
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateWriter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

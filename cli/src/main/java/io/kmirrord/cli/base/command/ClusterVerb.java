@@ -11,7 +11,7 @@ import io.kmirrord.cli.base.report.ClusterReport;
 import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.cli.base.report.Verbatim;
 import io.kmirrord.cli.base.request.Field;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.facts;
 
-import io.kmirrord.statemachine.stage.MirroredTopic;
+import io.kmirrord.model.stage.MirroredTopic;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.base.facts;
 
 import io.kmirrord.cli.base.io.Durations;
-import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.assessment.Quantity;
+import io.kmirrord.model.settings.Plural;
 import org.jspecify.annotations.Nullable;
 
 /**

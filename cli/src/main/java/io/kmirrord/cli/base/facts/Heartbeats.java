@@ -2,8 +2,8 @@
 package io.kmirrord.cli.base.facts;
 
 import io.kmirrord.cli.base.io.Durations;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.view.RecordValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@
 package io.kmirrord.cli.base.facts;
 
 import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.StateView;
 import org.jspecify.annotations.Nullable;
 
 /** Reason why a partition is not in its desired state, as far as it can be known from outside. Pure. */

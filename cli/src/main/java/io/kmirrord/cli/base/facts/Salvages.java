@@ -2,8 +2,8 @@
 package io.kmirrord.cli.base.facts;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import java.util.Map;
 import java.util.TreeMap;
 

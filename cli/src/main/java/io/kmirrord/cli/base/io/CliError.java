@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.io;
 
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.io;
 
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.view.RecoveryCause;
+import io.kmirrord.model.view.RecoverySets;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

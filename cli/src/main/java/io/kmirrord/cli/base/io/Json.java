@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.kmirrord.statemachine.view.Clauses;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Clauses;
+import io.kmirrord.model.view.Skipped;
 
 /** JSON as all commands print it. Absent values are left out. */
 public final class Json {

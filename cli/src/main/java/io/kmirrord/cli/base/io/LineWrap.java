@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.io;
 
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.Printable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

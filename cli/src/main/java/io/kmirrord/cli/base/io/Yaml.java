@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 
 /** YAML as all commands print it: the same documents as {@link Json}. Absent values are left out. */
 final class Yaml {

@@ -5,7 +5,7 @@ import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.Terminal;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,11 +2,11 @@
 package io.kmirrord.cli.base.operation;
 
 import io.kmirrord.cli.base.plan.Texts;
-import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.MirrorReports;
-import io.kmirrord.statemachine.view.CheckOutcome;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.assessment.FindingCode;
+import io.kmirrord.model.assessment.MirrorReports;
+import io.kmirrord.model.view.CheckOutcome;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@
 package io.kmirrord.cli.base.plan;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

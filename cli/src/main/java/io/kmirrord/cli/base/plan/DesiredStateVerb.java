@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.plan;
 
-import io.kmirrord.statemachine.view.StoredVerb;
+import io.kmirrord.model.view.StoredVerb;
 import java.util.Locale;
 
 /** Verbs that change the desired state of topics of a mirror. */

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.plan;
 
+import io.kmirrord.model.assessment.Evidence;
+import io.kmirrord.model.assessment.Loss;
+import io.kmirrord.model.assessment.PartitionEvidence;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.assessment.Evidence;
-import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.PartitionEvidence;
-import io.kmirrord.statemachine.settings.Plural;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

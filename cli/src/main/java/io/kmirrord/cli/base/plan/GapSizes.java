@@ -2,11 +2,11 @@
 package io.kmirrord.cli.base.plan;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.util.HashMap;
 import java.util.List;

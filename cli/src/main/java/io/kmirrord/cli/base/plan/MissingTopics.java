@@ -2,16 +2,16 @@
 package io.kmirrord.cli.base.plan;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
+import io.kmirrord.model.assessment.Evidence;
+import io.kmirrord.model.assessment.MirrorReports;
+import io.kmirrord.model.assessment.Reasons;
+import io.kmirrord.model.view.Clauses;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.Evidence;
-import io.kmirrord.statemachine.assessment.MirrorReports;
-import io.kmirrord.statemachine.assessment.Reasons;
-import io.kmirrord.statemachine.view.Clauses;
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.Collection;
 import java.util.List;

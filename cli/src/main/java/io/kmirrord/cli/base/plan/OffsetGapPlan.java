@@ -3,11 +3,11 @@ package io.kmirrord.cli.base.plan;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.base.plan;
 
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.settings.Names;
+import io.kmirrord.model.settings.Names;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;

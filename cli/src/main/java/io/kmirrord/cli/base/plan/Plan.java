@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.plan;
 
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 
 /**

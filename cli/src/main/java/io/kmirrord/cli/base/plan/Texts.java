@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.plan;
 
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.settings.NameList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.report;
 
-import io.kmirrord.statemachine.assessment.Consequence;
-import io.kmirrord.statemachine.assessment.Health;
+import io.kmirrord.model.assessment.Consequence;
+import io.kmirrord.model.assessment.Health;
 import java.util.List;
 
 /**

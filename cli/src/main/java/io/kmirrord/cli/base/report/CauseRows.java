@@ -2,16 +2,16 @@
 package io.kmirrord.cli.base.report;
 
 import io.kmirrord.cli.base.io.Durations;
+import io.kmirrord.model.assessment.Cause;
+import io.kmirrord.model.assessment.Finding;
+import io.kmirrord.model.assessment.FindingCode;
+import io.kmirrord.model.assessment.Health;
+import io.kmirrord.model.assessment.MoveRule;
+import io.kmirrord.model.assessment.MoveTable;
+import io.kmirrord.model.assessment.PartitionEvidence;
+import io.kmirrord.model.assessment.Reasons;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.assessment.Cause;
-import io.kmirrord.statemachine.assessment.Finding;
-import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.Health;
-import io.kmirrord.statemachine.assessment.MoveRule;
-import io.kmirrord.statemachine.assessment.MoveTable;
-import io.kmirrord.statemachine.assessment.PartitionEvidence;
-import io.kmirrord.statemachine.assessment.Reasons;
-import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.base.report;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.settings.Commands;
 
 /** A report from one of the two clusters of a failback or switchover, whose commands are for that cluster. Immutable. */
 public record ClusterReport(String cluster, @JsonValue Report report) implements Report {

@@ -2,7 +2,7 @@
 package io.kmirrord.cli.base.report;
 
 import io.kmirrord.cli.base.io.CliException;
-import io.kmirrord.statemachine.view.RecoverySets;
+import io.kmirrord.model.view.RecoverySets;
 import org.jspecify.annotations.Nullable;
 
 /** Output of a rejected command on stdout with {@code -o json} or {@code yaml}. Immutable. */

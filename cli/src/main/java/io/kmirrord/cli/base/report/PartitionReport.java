@@ -7,13 +7,13 @@ import io.kmirrord.cli.base.facts.Figure;
 import io.kmirrord.cli.base.facts.Observation;
 import io.kmirrord.cli.base.facts.Reason;
 import io.kmirrord.cli.base.io.Durations;
+import io.kmirrord.model.assessment.Loss;
+import io.kmirrord.model.assessment.PartitionEvidence;
+import io.kmirrord.model.assessment.Quantity;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Gaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.PartitionEvidence;
-import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.PartitionProgress;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.report;
 
-import io.kmirrord.statemachine.assessment.SourceEnd;
+import io.kmirrord.model.assessment.SourceEnd;
 import io.kmirrord.statetopic.Activity;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.util.List;

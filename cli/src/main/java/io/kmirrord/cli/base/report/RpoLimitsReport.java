@@ -3,11 +3,11 @@ package io.kmirrord.cli.base.report;
 
 import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.cli.base.rpo.RpoEffects;
+import io.kmirrord.model.assessment.CommandTarget;
+import io.kmirrord.model.assessment.Finding;
+import io.kmirrord.model.assessment.RpoEvidence;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.CommandTarget;
-import io.kmirrord.statemachine.assessment.Finding;
-import io.kmirrord.statemachine.assessment.RpoEvidence;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.base.report;
 
-import io.kmirrord.statemachine.assessment.Consequence;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.assessment.Consequence;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Plural;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@
 package io.kmirrord.cli.base.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.kmirrord.statemachine.stage.Stage;
-import io.kmirrord.statemachine.stage.TopicStage;
+import io.kmirrord.model.stage.Stage;
+import io.kmirrord.model.stage.TopicStage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

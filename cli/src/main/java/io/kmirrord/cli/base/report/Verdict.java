@@ -2,15 +2,15 @@
 package io.kmirrord.cli.base.report;
 
 import io.kmirrord.cli.base.io.Durations;
-import io.kmirrord.statemachine.assessment.Cause;
-import io.kmirrord.statemachine.assessment.Consequence;
-import io.kmirrord.statemachine.assessment.Finding;
-import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.Health;
-import io.kmirrord.statemachine.assessment.MoveRule;
-import io.kmirrord.statemachine.assessment.MoveTable;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.stage.Stage;
+import io.kmirrord.model.assessment.Cause;
+import io.kmirrord.model.assessment.Consequence;
+import io.kmirrord.model.assessment.Finding;
+import io.kmirrord.model.assessment.FindingCode;
+import io.kmirrord.model.assessment.Health;
+import io.kmirrord.model.assessment.MoveRule;
+import io.kmirrord.model.assessment.MoveTable;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.stage.Stage;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

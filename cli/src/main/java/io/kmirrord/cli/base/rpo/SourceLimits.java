@@ -2,9 +2,9 @@
 package io.kmirrord.cli.base.rpo;
 
 import io.kmirrord.bridge.rpo.Limit;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RpoOutcome;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.RpoOutcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;

@@ -2,14 +2,14 @@
 package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.facts.Salvages;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.SalvageReason;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

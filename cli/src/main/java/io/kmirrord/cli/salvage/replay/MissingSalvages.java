@@ -3,13 +3,13 @@ package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.facts.Salvages;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Cuts;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -2,9 +2,9 @@
 package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.facts.Salvages;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

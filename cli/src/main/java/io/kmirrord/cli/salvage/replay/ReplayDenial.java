@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage.replay;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Grants;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Target;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Grants;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Target;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.permission.Authorizer;

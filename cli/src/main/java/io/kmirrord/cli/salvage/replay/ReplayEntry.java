@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage.replay;
 
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;

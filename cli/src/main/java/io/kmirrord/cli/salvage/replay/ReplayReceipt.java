@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.kmirrord.cli.base.io.Json;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.io.IOException;
 import java.nio.channels.Channels;

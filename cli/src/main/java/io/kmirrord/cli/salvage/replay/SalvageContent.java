@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage.replay;
 
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.SalvageReason;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

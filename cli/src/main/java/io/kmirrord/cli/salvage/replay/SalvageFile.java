@@ -3,7 +3,7 @@ package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;

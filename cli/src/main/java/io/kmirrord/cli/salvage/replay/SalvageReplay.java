@@ -2,10 +2,10 @@
 package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.SalvageReason;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.command.MirrorVerb;
 import io.kmirrord.cli.base.command.TopicOptions;
 import io.kmirrord.cli.base.io.CliError;
-import io.kmirrord.statemachine.settings.Plural;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.salvage.replay;
 
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import io.kmirrord.statemachine.decision.EpochBlocks;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.progress.ProgressLines;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

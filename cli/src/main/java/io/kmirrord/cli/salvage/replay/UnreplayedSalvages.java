@@ -3,13 +3,13 @@ package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.cli.base.facts.Salvages;
 import io.kmirrord.cli.base.report.LostRecordsReport;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.SourceSettings;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.SalvageOrigin;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

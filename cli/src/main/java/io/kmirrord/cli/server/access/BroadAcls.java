@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.access;
 
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

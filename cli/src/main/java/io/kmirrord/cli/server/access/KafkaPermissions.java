@@ -3,8 +3,8 @@ package io.kmirrord.cli.server.access;
 
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.permission.Permission;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.RoutedClients;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.server.access;
 
-import io.kmirrord.statemachine.permission.Scope;
+import io.kmirrord.model.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.Optional;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.cli.fake.VerbFixture;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.view.StatePartitions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

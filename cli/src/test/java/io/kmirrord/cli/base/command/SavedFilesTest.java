@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;

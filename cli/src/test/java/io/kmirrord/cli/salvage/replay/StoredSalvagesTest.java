@@ -3,8 +3,8 @@ package io.kmirrord.cli.salvage.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.decision.EpochBlocks;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.cleanup;
 
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.ApiReceipts;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RejectedOperation;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StoredVerb;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.ApiReceipts;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.RejectedOperation;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StoredVerb;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.cleanup;
 
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.RecordKey;
 import java.util.List;
 
 /** The rule by which a record of the state topic is removed. Each type of key declares one, so that none accumulates unnoticed. */

@@ -3,12 +3,12 @@ package io.kmirrord.daemon.coordinator.cleanup;
 
 import io.kmirrord.daemon.coordinator.readiness.Drills;
 import io.kmirrord.daemon.coordinator.topics.MovedTopics;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.StreamsTopics;
+import io.kmirrord.model.settings.StreamsTopics;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.cluster.Results;
 import java.time.Duration;

@@ -2,14 +2,14 @@
 package io.kmirrord.daemon.coordinator.consistent;
 
 import io.kmirrord.daemon.coordinator.consistent.journal.Scope;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryProblem;
+import io.kmirrord.model.view.RecoverySets;
+import io.kmirrord.model.view.RecoverySets.TopicSet;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.RecoveryProblem;
-import io.kmirrord.statemachine.view.RecoverySets;
-import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

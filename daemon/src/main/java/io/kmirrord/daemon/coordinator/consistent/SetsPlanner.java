@@ -7,15 +7,15 @@ import io.kmirrord.daemon.coordinator.consistent.plan.Links;
 import io.kmirrord.daemon.coordinator.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.coordinator.consistent.plan.Verdict;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.model.stage.MirroredTopic;
+import io.kmirrord.model.stage.MirroredTopics;
+import io.kmirrord.model.view.DaemonRequest.ScopedFailover;
+import io.kmirrord.model.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryProblem;
+import io.kmirrord.model.view.RecoverySets.Status;
+import io.kmirrord.model.view.RecoverySets.TopicSet;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.stage.MirroredTopic;
-import io.kmirrord.statemachine.stage.MirroredTopics;
-import io.kmirrord.statemachine.view.DaemonRequest.ScopedFailover;
-import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.RecoveryProblem;
-import io.kmirrord.statemachine.view.RecoverySets.Status;
-import io.kmirrord.statemachine.view.RecoverySets.TopicSet;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record SetsPlanner(
      * @param closed the other sets
      * @param confirmLoss as in {@link RecoverySets}
      * @param undecided whether a leader election, or a topic that is starting, may still give a closed set a point
-     * @param unordered as in {@link io.kmirrord.statemachine.codec.SetsOutcome}
+     * @param unordered as in {@link io.kmirrord.model.codec.SetsOutcome}
      */
     record Result(
             Optional<Decision> decision,

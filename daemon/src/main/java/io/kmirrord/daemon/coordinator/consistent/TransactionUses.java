@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.consistent;
 
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
-import io.kmirrord.statemachine.view.JournalStart;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.Releases;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.TransactionUse;
+import io.kmirrord.model.view.JournalStart;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.Releases;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.TransactionUse;
 import io.kmirrord.statetopic.Consistency;
 import java.util.ArrayList;
 import java.util.List;

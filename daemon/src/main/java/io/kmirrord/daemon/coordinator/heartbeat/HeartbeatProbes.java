@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.heartbeat;
 
 import io.kmirrord.daemon.threads.EventQueue;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateWriter;
 import java.util.List;
 import java.util.OptionalInt;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.RecordKey;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,18 +2,18 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.coordinator.sync.SyncReports;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Releases;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Releases;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.settings.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

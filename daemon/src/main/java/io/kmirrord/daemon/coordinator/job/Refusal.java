@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.model.view.Clauses;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.view.Clauses;
-import io.kmirrord.statemachine.view.Skipped;
 
 /**
  * The reason why an item is not started, or differs from the source. Immutable.

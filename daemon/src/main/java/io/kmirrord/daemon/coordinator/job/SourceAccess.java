@@ -3,13 +3,13 @@ package io.kmirrord.daemon.coordinator.job;
 
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceListing;
+import io.kmirrord.model.assessment.UnfinishedSwitchover;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.stage.MirroredTopic;
+import io.kmirrord.model.view.FormerMirror;
+import io.kmirrord.model.view.Hop;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
-import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.stage.MirroredTopic;
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.Hop;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.settings.ExcludedUsers;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.assessment.Risk;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.ExcludedUsers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

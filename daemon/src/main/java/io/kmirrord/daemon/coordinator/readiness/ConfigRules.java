@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.sync.configs.ExpectedConfigs.Harm;
 import io.kmirrord.daemon.coordinator.sync.configs.ReplicaDrift;
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.assessment.Risk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

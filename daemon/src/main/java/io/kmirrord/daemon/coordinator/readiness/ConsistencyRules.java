@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.Risk;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.OrderSetting;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicOrder;
 import io.kmirrord.statetopic.TopicPatterns;

@@ -3,12 +3,12 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.settings.Precaution;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.ReadinessItem.Place;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.assessment.Risk;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.settings.Precaution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.Risk;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.Risk;
 
 /** Ends the evaluation of one item, which is then unknown. */
 final class MissingEvidenceException extends RuntimeException {

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.readiness;
 
 import io.kmirrord.daemon.coordinator.sync.acls.AclTexts;
 import io.kmirrord.daemon.coordinator.sync.acls.TopicGrants;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.assessment.ReadinessItem.Place;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.settings.Commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;

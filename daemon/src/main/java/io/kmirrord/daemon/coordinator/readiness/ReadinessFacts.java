@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

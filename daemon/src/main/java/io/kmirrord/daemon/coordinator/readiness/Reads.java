@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER;
-import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_CLUSTER_CONFIGS;
-import static io.kmirrord.statemachine.permission.Permission.DESCRIBE_GROUPS;
-import static io.kmirrord.statemachine.permission.Permission.onTopic;
+import static io.kmirrord.model.permission.Permission.DESCRIBE_CLUSTER;
+import static io.kmirrord.model.permission.Permission.DESCRIBE_CLUSTER_CONFIGS;
+import static io.kmirrord.model.permission.Permission.DESCRIBE_GROUPS;
+import static io.kmirrord.model.permission.Permission.onTopic;
 
 import io.kmirrord.daemon.coordinator.job.CoordinatorParts;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
@@ -19,18 +19,18 @@ import io.kmirrord.daemon.coordinator.sync.diff.Reading;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
+import io.kmirrord.model.assessment.ReadinessItem;
+import io.kmirrord.model.assessment.ReadinessItem.Place;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.assessment.Risk;
+import io.kmirrord.model.brokers.BrokerConfig;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.protocol.ClusterMetadata;
-import io.kmirrord.statemachine.assessment.ReadinessItem;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.assessment.Risk;
-import io.kmirrord.statemachine.brokers.BrokerConfig;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;

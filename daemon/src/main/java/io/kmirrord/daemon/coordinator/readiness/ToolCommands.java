@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.readiness;
 
-import io.kmirrord.statemachine.assessment.ReadinessItem.Place;
-import io.kmirrord.statemachine.assessment.ReadinessItem.Step;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.settings.Commands;
+import io.kmirrord.model.assessment.ReadinessItem.Place;
+import io.kmirrord.model.assessment.ReadinessItem.Step;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.settings.Commands;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.source.PartitionFailures;
+import io.kmirrord.model.diff.DiffAnswer;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.ComparisonCode;
+import io.kmirrord.model.view.RecordValue.Outcome;
+import io.kmirrord.model.view.Rejection;
 import io.kmirrord.statemachine.decision.Failure;
-import io.kmirrord.statemachine.diff.DiffAnswer;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.ComparisonCode;
-import io.kmirrord.statemachine.view.RecordValue.Outcome;
-import io.kmirrord.statemachine.view.Rejection;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class DiffOutcome {
     private DiffOutcome() {}
 
-    /** @param details of {@link io.kmirrord.statemachine.codec.DiffCodec} */
+    /** @param details of {@link io.kmirrord.model.codec.DiffCodec} */
     static Outcome done(DiffAnswer found, Map<String, String> details) {
         long unintended =
                 found.differences().stream().filter(one -> !one.intended()).count();

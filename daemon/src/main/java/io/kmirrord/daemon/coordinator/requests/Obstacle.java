@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.statemachine.view.ObstacleLines;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.ObstacleLines;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 
 /**

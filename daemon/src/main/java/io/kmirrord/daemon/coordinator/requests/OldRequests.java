@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.statemachine.codec.OutcomeParts;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.OutcomeParts;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,13 +2,13 @@
 package io.kmirrord.daemon.coordinator.requests;
 
 import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.ComparisonCode;
-import io.kmirrord.statemachine.view.ObstacleLines;
-import io.kmirrord.statemachine.view.PromotionOutcome;
-import io.kmirrord.statemachine.view.RecordValue.Outcome;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.ComparisonCode;
+import io.kmirrord.model.view.ObstacleLines;
+import io.kmirrord.model.view.PromotionOutcome;
+import io.kmirrord.model.view.RecordValue.Outcome;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

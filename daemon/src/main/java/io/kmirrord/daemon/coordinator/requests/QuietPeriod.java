@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.statemachine.survey.SourceSurvey;
+import io.kmirrord.model.survey.SourceSurvey;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;

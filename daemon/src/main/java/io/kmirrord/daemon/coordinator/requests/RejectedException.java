@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.requests;
 
-import io.kmirrord.statemachine.view.ComparisonCode;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Rejection;
+import io.kmirrord.model.view.ComparisonCode;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rejection;
 import java.time.Duration;
 import java.util.Objects;
 import org.apache.kafka.common.errors.RetriableException;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync;
 
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Problems;
 import org.apache.kafka.common.errors.AuthorizationException;

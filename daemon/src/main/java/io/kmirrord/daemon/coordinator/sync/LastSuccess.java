@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync;
 
-import io.kmirrord.statemachine.view.Coordinated;
+import io.kmirrord.model.view.Coordinated;
 import java.time.Duration;
 import java.util.OptionalLong;
 

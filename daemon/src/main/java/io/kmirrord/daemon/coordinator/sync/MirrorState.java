@@ -4,12 +4,12 @@ package io.kmirrord.daemon.coordinator.sync;
 import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StatePartitions;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StatePartitions;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.RecordValue;
 import java.time.Instant;
 
 /**

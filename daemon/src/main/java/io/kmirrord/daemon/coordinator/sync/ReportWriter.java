@@ -4,11 +4,11 @@ package io.kmirrord.daemon.coordinator.sync;
 import static io.kmirrord.daemon.threads.Calls.await;
 
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.sync;
 
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync;
 
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.Clauses;
-import io.kmirrord.statemachine.view.Coordinated;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.Clauses;
+import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

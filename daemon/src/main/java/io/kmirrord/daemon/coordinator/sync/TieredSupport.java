@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.sync;
 
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.view.Releases;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.Releases;
+import io.kmirrord.model.view.StateView;
 import java.util.List;
 import java.util.Map;
 

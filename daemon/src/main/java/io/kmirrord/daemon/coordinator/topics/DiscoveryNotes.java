@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.Refusal;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Plural;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

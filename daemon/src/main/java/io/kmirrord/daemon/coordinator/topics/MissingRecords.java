@@ -8,7 +8,7 @@ import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.sync.groups.ClusterGroups;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

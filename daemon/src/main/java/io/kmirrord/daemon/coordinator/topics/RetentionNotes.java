@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.coordinator.sync.configs.RetentionConfigs;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.settings.NameList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

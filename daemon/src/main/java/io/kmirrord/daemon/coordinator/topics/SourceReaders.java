@@ -8,7 +8,7 @@ import io.kmirrord.daemon.coordinator.sync.acls.AclAnswer;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.brokers.BrokerConfig;
+import io.kmirrord.model.brokers.BrokerConfig;
 import io.kmirrord.statetopic.access.AclIndex;
 import java.util.Collection;
 import java.util.Map;

@@ -2,13 +2,13 @@
 package io.kmirrord.daemon.coordinator.topics;
 
 import io.kmirrord.daemon.source.SourceTopic;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.Rejection;
+import io.kmirrord.model.view.StartEffects;
+import io.kmirrord.model.view.StartOutcome;
 import io.kmirrord.statemachine.RefusalCode;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.Rejection;
-import io.kmirrord.statemachine.view.StartEffects;
-import io.kmirrord.statemachine.view.StartOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

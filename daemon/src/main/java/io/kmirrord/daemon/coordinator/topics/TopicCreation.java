@@ -8,7 +8,7 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request.CreateTopic;
 import io.kmirrord.daemon.controller.ControllerCalls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.model.settings.ConfigSettings;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.model.view.Hop;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.Hop;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
+import io.kmirrord.model.assessment.FindingCode;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.RpoLimit;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.ReplicaOrder;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.ReplicaOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

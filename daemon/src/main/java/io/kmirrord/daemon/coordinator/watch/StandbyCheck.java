@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.Precaution;
-import io.kmirrord.statemachine.stage.MirroredTopic;
-import io.kmirrord.statemachine.stage.MirroredTopics;
-import io.kmirrord.statemachine.stage.TopicStage;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.Precaution;
+import io.kmirrord.model.stage.MirroredTopic;
+import io.kmirrord.model.stage.MirroredTopics;
+import io.kmirrord.model.stage.TopicStage;
+import io.kmirrord.model.view.StateView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

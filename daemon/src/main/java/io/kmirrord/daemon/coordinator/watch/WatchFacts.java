@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.kmirrord.daemon.config.ConfigFile;
 import io.kmirrord.daemon.config.DaemonConfig;
 import io.kmirrord.daemon.config.FetchConfig;
 import io.kmirrord.daemon.threads.EventQueue;
-import io.kmirrord.statemachine.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -3,14 +3,14 @@ package io.kmirrord.daemon.datapath.partition;
 
 import io.kmirrord.daemon.datapath.replication.CopyPhase;
 import io.kmirrord.daemon.datapath.replication.Progress;
+import io.kmirrord.model.assessment.Loss;
+import io.kmirrord.model.assessment.Quantity;
+import io.kmirrord.model.assessment.SourceEnd;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.TrailingGap;
-import io.kmirrord.statemachine.assessment.Loss;
-import io.kmirrord.statemachine.assessment.Quantity;
-import io.kmirrord.statemachine.assessment.SourceEnd;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.datapath.partition;
 
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

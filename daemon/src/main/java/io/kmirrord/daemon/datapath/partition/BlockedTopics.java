@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.datapath.partition;
 
 import io.kmirrord.daemon.datapath.replication.Blockers;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

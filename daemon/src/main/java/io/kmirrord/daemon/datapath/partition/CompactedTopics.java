@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.datapath.partition;
 
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

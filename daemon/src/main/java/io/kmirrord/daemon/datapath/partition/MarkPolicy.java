@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
-import io.kmirrord.statemachine.settings.MarkSettings;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.MarkSettings;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;

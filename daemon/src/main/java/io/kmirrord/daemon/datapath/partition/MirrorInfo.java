@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.RpoLimit;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Settings;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Consistency;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.SourceView;
 import io.kmirrord.daemon.source.SourceWatcher;
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.util.List;
 import java.util.Set;

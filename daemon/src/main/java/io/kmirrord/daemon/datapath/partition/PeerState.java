@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.StateTopicConfig;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.Suspicion;
+import io.kmirrord.model.view.TombstoneHistory;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.Suspicion;
-import io.kmirrord.statemachine.view.TombstoneHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

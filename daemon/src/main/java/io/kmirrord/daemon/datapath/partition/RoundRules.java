@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.Editions;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.Editions;
+import io.kmirrord.model.view.RecordValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.datapath.partition;
 
 import io.kmirrord.daemon.source.profile.ProfileException;
-import io.kmirrord.statemachine.settings.SourceSettings;
+import io.kmirrord.model.settings.SourceSettings;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

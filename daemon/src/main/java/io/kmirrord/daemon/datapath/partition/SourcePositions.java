@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.view.FormerMirror;
+import io.kmirrord.model.view.Hop;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
@@ -8,10 +12,6 @@ import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.protocol.net.SharedRequests;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.Hop;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.TombstoneHistory;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.Event;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.TombstoneHistory;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.StateWriter;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.datapath.partition;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.view.TombstoneHistory;
+import io.kmirrord.model.view.TombstoneHistory;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.partition;
 
-import io.kmirrord.statemachine.view.Shrink;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.Shrink;
+import io.kmirrord.model.view.StateView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -5,9 +5,9 @@ import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.bridge.wire.TopicIds;
 import io.kmirrord.daemon.source.SourceTopic;
 import io.kmirrord.daemon.source.SourceView;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.settings.Plural;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out whether the source's view blocks one partition. Pure. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.salvage;
 
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.PruneOutcome;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.PruneOutcome;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import java.io.IOException;
 import java.util.HashMap;

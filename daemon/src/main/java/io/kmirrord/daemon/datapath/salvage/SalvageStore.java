@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.salvage;
 
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statetopic.export.SalvageManifest;
 import io.kmirrord.statetopic.files.Durable;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.verify;
 
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.verify.CopyDifference;
 import io.kmirrord.protocol.BatchHeader;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.verify.CopyDifference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -6,11 +6,11 @@ import io.kmirrord.daemon.datapath.partition.SourceClients;
 import io.kmirrord.daemon.datapath.partition.SourceConnection;
 import io.kmirrord.daemon.source.DestinationClient;
 import io.kmirrord.daemon.source.profile.ProfileException;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.SourceSettings;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.protocol.net.NettyResources;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.Map;
 
 /**

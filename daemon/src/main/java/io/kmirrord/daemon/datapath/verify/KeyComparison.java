@@ -4,9 +4,9 @@ package io.kmirrord.daemon.datapath.verify;
 import static io.kmirrord.daemon.datapath.verify.KeyTable.NONE;
 import static io.kmirrord.daemon.datapath.verify.KeyTable.SOURCE;
 
+import io.kmirrord.model.verify.CopyDifference;
+import io.kmirrord.model.verify.VerifyPass;
 import io.kmirrord.protocol.WireException;
-import io.kmirrord.statemachine.verify.CopyDifference;
-import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

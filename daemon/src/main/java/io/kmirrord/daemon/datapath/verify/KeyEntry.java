@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.verify;
 
-import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.model.verify.VerifyPass;
 
 /**
  * A record, reduced for the comparison of keys. A transaction marker has one entry for each bucket that its transaction wrote to,

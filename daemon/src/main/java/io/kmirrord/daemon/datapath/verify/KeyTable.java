@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.verify;
 
-import io.kmirrord.statemachine.verify.VerifyPass;
+import io.kmirrord.model.verify.VerifyPass;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;

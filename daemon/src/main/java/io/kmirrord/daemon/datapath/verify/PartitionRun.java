@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.verify;
 
+import io.kmirrord.model.verify.CopyDifference;
+import io.kmirrord.model.verify.VerifyPass;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.WireException;
-import io.kmirrord.statemachine.verify.CopyDifference;
-import io.kmirrord.statemachine.verify.VerifyPass;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

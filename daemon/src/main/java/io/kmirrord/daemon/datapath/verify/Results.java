@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.verify;
 
-import io.kmirrord.statemachine.verify.VerifyPass;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.verify.VerifyPass;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateWriter;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.datapath.verify;
 
 import io.kmirrord.daemon.node.monitoring.metrics.PartitionRow;
+import io.kmirrord.model.verify.VerifyPass;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.PartitionId;
-import io.kmirrord.statemachine.verify.VerifyPass;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

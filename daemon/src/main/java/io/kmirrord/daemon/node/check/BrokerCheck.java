@@ -2,6 +2,9 @@
 package io.kmirrord.daemon.node.check;
 
 import io.kmirrord.daemon.source.PartitionFailures;
+import io.kmirrord.model.permission.Grantee;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.EpochQuery;
 import io.kmirrord.protocol.ErrorCategory;
@@ -15,9 +18,6 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.permission.Grantee;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,16 +2,16 @@
 package io.kmirrord.daemon.node.check;
 
 import io.kmirrord.daemon.source.profile.SourceProfile;
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.MissingGrant;
-import io.kmirrord.statemachine.permission.Needs;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.permission.Scope;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.PermissionOutcome;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.MissingGrant;
+import io.kmirrord.model.permission.Needs;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.permission.Scope;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.PermissionOutcome;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.check;
 
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.CheckOutcome;
-import io.kmirrord.statemachine.view.PermissionOutcome;
-import io.kmirrord.statemachine.view.SourceProblem;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.CheckOutcome;
+import io.kmirrord.model.view.PermissionOutcome;
+import io.kmirrord.model.view.SourceProblem;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

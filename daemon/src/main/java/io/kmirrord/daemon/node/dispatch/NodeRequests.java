@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.node.dispatch;
 
 import io.kmirrord.daemon.threads.TaskThread;
+import io.kmirrord.model.view.DaemonRequest.NodeRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue.Outcome;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.protocol.Backoff;
-import io.kmirrord.statemachine.view.DaemonRequest.NodeRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue.Outcome;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.node.hold;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
-import io.kmirrord.statemachine.view.Takeover;
+import io.kmirrord.model.view.Takeover;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

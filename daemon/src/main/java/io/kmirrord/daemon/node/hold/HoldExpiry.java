@@ -7,7 +7,7 @@ import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

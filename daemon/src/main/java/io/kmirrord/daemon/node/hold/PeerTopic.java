@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.hold;
 
+import io.kmirrord.model.stage.MirroredTopic;
+import io.kmirrord.model.stage.MirroredTopics;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.Takeover;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.stage.MirroredTopic;
-import io.kmirrord.statemachine.stage.MirroredTopics;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.Takeover;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.node.rehearsal;
 
 import io.kmirrord.daemon.coordinator.sync.groups.Brokers;
+import io.kmirrord.model.assessment.RehearsalReason;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Scope;
 import io.kmirrord.protocol.Endpoint;
-import io.kmirrord.statemachine.assessment.RehearsalReason;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Scope;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.kafka.BootstrapAddresses;
 import io.kmirrord.statetopic.kafka.ClientSettings;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.rehearsal;
 
-import io.kmirrord.statemachine.assessment.RehearsalReason;
+import io.kmirrord.model.assessment.RehearsalReason;
 
 /**
  * A failed step of one rehearsal. Immutable.

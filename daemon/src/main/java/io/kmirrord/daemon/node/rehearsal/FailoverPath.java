@@ -9,7 +9,7 @@ import io.kmirrord.daemon.coordinator.sync.groups.Brokers;
 import io.kmirrord.daemon.coordinator.sync.groups.NetworkBrokers;
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.assessment.RehearsalReason;
+import io.kmirrord.model.assessment.RehearsalReason;
 import io.kmirrord.statetopic.kafka.ClientException;
 import io.kmirrord.statetopic.kafka.LiveCredentials;
 import io.kmirrord.statetopic.kafka.Login;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.rehearsal;
 
-import io.kmirrord.statemachine.assessment.RehearsalReason;
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.model.assessment.RehearsalReason;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.Rehearsal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.rescue;
 
+import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.statemachine.OffsetGaps;
-import io.kmirrord.statemachine.settings.SettingsException;
 import io.kmirrord.statetopic.BadPatternException;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.node.rpo;
 
 import io.kmirrord.bridge.rpo.Limit;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.view.RpoReport;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.view.RpoReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.node.rpo;
 
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.assessment.RpoEvidence;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.RpoProof;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.assessment.RpoEvidence;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RpoLimit;
+import io.kmirrord.model.view.RpoProof;
+import io.kmirrord.model.view.StateRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.rpo;
 
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.protocol.Backoff;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.node.rpo;
 
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Limit;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RpoLimit;
-import io.kmirrord.statemachine.view.RpoOutcome;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RpoLimit;
+import io.kmirrord.model.view.RpoOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

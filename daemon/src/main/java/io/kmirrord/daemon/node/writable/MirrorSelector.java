@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.writable;
 
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import java.util.Comparator;
 import java.util.Optional;
 

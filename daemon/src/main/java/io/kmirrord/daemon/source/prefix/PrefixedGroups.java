@@ -11,7 +11,7 @@ import io.kmirrord.daemon.coordinator.sync.groups.GroupScope;
 import io.kmirrord.daemon.coordinator.sync.groups.LogRanges;
 import io.kmirrord.daemon.coordinator.sync.groups.LogStarts;
 import io.kmirrord.daemon.coordinator.sync.groups.OffsetsLog;
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.TopicNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.prefix;
 
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
@@ -14,7 +15,6 @@ import io.kmirrord.protocol.TopicSelection;
 import io.kmirrord.protocol.WireClient;
 import io.kmirrord.protocol.WireException;
 import io.kmirrord.protocol.net.Futures;
-import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.prefix;
 
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.TopicNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

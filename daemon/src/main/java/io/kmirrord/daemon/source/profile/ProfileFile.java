@@ -2,16 +2,16 @@
 package io.kmirrord.daemon.source.profile;
 
 import io.kmirrord.bridge.files.OperatorFiles;
+import io.kmirrord.model.settings.AclRule;
+import io.kmirrord.model.settings.AclSettings;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.SettingsReader;
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.WireConfig;
 import io.kmirrord.protocol.security.KafkaSecurity;
-import io.kmirrord.statemachine.settings.AclRule;
-import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.SettingsReader;
-import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;

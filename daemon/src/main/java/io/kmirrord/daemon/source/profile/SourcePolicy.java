@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
-import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.AclSettings;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statetopic.AclScope;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;

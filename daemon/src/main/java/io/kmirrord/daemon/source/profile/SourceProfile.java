@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
+import io.kmirrord.model.settings.SourceSettings;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.ChannelSecurity;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.WireConfig;
-import io.kmirrord.statemachine.settings.SourceSettings;
-import io.kmirrord.statemachine.settings.TopicNames;
 import io.kmirrord.statetopic.kafka.Routes;
 import java.net.InetSocketAddress;
 import java.time.Duration;

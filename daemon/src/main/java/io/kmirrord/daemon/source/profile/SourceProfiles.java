@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.protocol.security.ClientCertificate;
 import io.kmirrord.protocol.security.KafkaSecurity;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.settings.SourceSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.source.profile;
 
-import io.kmirrord.statemachine.settings.SettingProblem;
+import io.kmirrord.model.settings.SettingProblem;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class Withheld {
 
     private Withheld() {}
 
-    /** Returns a problem of a {@link io.kmirrord.statemachine.settings.SettingsReader} without the value that it quotes. */
+    /** Returns a problem of a {@link io.kmirrord.model.settings.SettingsReader} without the value that it quotes. */
     static String value(SettingProblem found, Map<String, String> settings) {
         String key = found.key();
         String problem = found.text();

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator.cleanup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecordKey;
+import io.kmirrord.model.view.RecordKey;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.assessment.FindingCode;
-import io.kmirrord.statemachine.assessment.NodeReports;
-import io.kmirrord.statemachine.assessment.Rehearsals;
-import io.kmirrord.statemachine.view.BridgeCondition;
+import io.kmirrord.model.assessment.FindingCode;
+import io.kmirrord.model.assessment.NodeReports;
+import io.kmirrord.model.assessment.Rehearsals;
+import io.kmirrord.model.view.BridgeCondition;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,9 @@ package io.kmirrord.daemon.coordinator.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.heartbeat.NodeHealth.Kind;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StatePartitions;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Fence;
 import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.TopicIdPartition;
-import io.kmirrord.statemachine.view.HeldTopics;
+import io.kmirrord.model.view.HeldTopics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.sync.groups.GroupType;
 import io.kmirrord.daemon.coordinator.sync.groups.OffsetsLeft;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.codec.OutcomeParts;
-import io.kmirrord.statemachine.view.DaemonRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.OutcomeParts;
+import io.kmirrord.model.view.DaemonRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

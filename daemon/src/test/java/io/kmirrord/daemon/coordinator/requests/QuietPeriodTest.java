@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.DaemonRequest;
+import io.kmirrord.model.view.DaemonRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

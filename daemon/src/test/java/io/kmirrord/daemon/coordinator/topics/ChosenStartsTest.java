@@ -4,9 +4,9 @@ package io.kmirrord.daemon.coordinator.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
-import io.kmirrord.statemachine.view.DaemonRequest.StartRequest;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.DaemonRequest.StartRequest;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

@@ -4,9 +4,9 @@ package io.kmirrord.daemon.coordinator.topics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.LowDisk;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

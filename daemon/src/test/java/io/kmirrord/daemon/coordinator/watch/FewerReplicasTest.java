@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

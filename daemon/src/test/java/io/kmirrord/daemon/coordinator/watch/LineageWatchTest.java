@@ -4,11 +4,11 @@ package io.kmirrord.daemon.coordinator.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.model.view.Hop;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.Hop;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.sync.configs.DriftWatch;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StatePartitions;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

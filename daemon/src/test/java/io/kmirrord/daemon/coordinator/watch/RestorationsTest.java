@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.ReplicaOrder;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.ReplicaOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

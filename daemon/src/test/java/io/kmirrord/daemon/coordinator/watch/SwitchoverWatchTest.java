@@ -4,9 +4,9 @@ package io.kmirrord.daemon.coordinator.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.CoordinatorFixture;
+import io.kmirrord.model.assessment.UnfinishedSwitchover;
+import io.kmirrord.model.view.HeldTopics;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.assessment.UnfinishedSwitchover;
-import io.kmirrord.statemachine.view.HeldTopics;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

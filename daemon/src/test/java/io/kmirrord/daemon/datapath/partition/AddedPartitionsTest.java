@@ -3,10 +3,10 @@ package io.kmirrord.daemon.datapath.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.DaemonRequest;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.RecordedStates;
 import io.kmirrord.daemon.threads.EventQueue;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.Effect;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.EffectName;
@@ -15,8 +17,6 @@ import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.datapath.replication.LogEnd;
 import io.kmirrord.daemon.datapath.replication.Progress;
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statemachine.Anchor;
 import io.kmirrord.statemachine.Continuity;
 import io.kmirrord.statemachine.Cuts;
@@ -16,7 +17,6 @@ import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statemachine.decision.EpochBlocks;
 import io.kmirrord.statemachine.decision.FollowedStart;
 import io.kmirrord.statemachine.decision.PlannedCut;
-import io.kmirrord.statemachine.settings.MirrorSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.kmirrord.daemon.datapath.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.SettingsException;
-import io.kmirrord.statemachine.view.Editions;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.SettingsException;
+import io.kmirrord.model.view.Editions;
+import io.kmirrord.model.view.RecordValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

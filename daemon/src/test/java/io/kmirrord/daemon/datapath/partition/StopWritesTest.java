@@ -4,14 +4,14 @@ package io.kmirrord.daemon.datapath.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.statetopic.StateTopicException;
 import java.nio.file.Path;
 import java.util.List;

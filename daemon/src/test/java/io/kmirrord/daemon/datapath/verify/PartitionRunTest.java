@@ -4,9 +4,9 @@ package io.kmirrord.daemon.datapath.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.model.verify.CopyDifference;
+import io.kmirrord.model.verify.VerifyPass;
 import io.kmirrord.protocol.WireException;
-import io.kmirrord.statemachine.verify.CopyDifference;
-import io.kmirrord.statemachine.verify.VerifyPass;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

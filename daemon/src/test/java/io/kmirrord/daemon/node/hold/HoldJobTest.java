@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.bridge.hold.Hold;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
-import io.kmirrord.statemachine.view.DaemonRequest.HoldRequest;
+import io.kmirrord.model.view.DaemonRequest.HoldRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.kmirrord.daemon.node.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.Takeover.Verdict;
 import io.kmirrord.protocol.ErrorCategory;
 import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.protocol.WireException;
-import io.kmirrord.statemachine.view.Takeover.Verdict;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.node.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.assessment.RehearsalReason;
-import io.kmirrord.statemachine.view.Rehearsal;
+import io.kmirrord.model.assessment.RehearsalReason;
+import io.kmirrord.model.view.Rehearsal;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -4,10 +4,10 @@ package io.kmirrord.daemon.node.rpo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.rpo.Limit;
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RpoReport;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RpoReport;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.bridge.rpo.Confirmations;
 import io.kmirrord.bridge.rpo.Exposure;
-import io.kmirrord.statemachine.view.RpoLimit;
+import io.kmirrord.model.view.RpoLimit;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;

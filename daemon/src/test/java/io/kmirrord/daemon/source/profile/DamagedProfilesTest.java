@@ -3,7 +3,7 @@ package io.kmirrord.daemon.source.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import io.kmirrord.testkit.fuzz.HostileInput;
 import io.kmirrord.testkit.fuzz.TextMutations;
 import java.nio.charset.StandardCharsets;

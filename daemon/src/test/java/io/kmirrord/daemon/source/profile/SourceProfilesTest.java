@@ -4,10 +4,10 @@ package io.kmirrord.daemon.source.profile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.protocol.AddressMap;
 import io.kmirrord.protocol.Endpoint;
 import io.kmirrord.protocol.security.ClientCertificate;
-import io.kmirrord.statemachine.settings.SourceSettings;
 import io.kmirrord.testkit.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator.consistent.journal;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.History;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecoveryPoint;
 import io.kmirrord.statemachine.Rewind;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;

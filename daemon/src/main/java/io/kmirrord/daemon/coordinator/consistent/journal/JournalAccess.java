@@ -7,14 +7,14 @@ import io.kmirrord.daemon.datapath.partition.SourceConnection;
 import io.kmirrord.daemon.source.SourceAdmin;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.permission.Feature;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.permission.Grants;
-import io.kmirrord.statemachine.permission.MissingGrant;
-import io.kmirrord.statemachine.permission.Needs;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.permission.Feature;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.permission.Grants;
+import io.kmirrord.model.permission.MissingGrant;
+import io.kmirrord.model.permission.Needs;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Printable;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.permission.Authorizer;
 import java.util.List;
@@ -52,7 +52,7 @@ public record JournalAccess(String mirror, Authorizer authorizer) {
 
     Optional<String> missing(
             MirrorSettings settings, Set<String> groups, Map<String, Object> source, Map<String, Object> destination) {
-        var needed = io.kmirrord.statemachine.permission.Scope.of(
+        var needed = io.kmirrord.model.permission.Scope.of(
                 List.of(),
                 Feature.of(settings).contains(Feature.GROUP_SYNC)
                         ? settings.groups().includes()

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

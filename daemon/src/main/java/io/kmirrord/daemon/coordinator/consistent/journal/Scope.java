@@ -2,15 +2,15 @@
 package io.kmirrord.daemon.coordinator.consistent.journal;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.Links;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.statetopic.TopicOrder;
 import java.nio.charset.StandardCharsets;

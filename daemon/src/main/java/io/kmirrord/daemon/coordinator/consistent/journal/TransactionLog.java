@@ -5,7 +5,7 @@ import io.kmirrord.daemon.coordinator.consistent.journal.InternalRecords.Status;
 import io.kmirrord.daemon.coordinator.consistent.journal.InternalRecords.TransactionState;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Completion;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Transaction;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.Effects.Consumed;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Offset;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Base;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Transaction;
-import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
 import java.util.Collection;

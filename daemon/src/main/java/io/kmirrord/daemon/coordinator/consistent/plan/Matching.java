@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.History.Decided;
-import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryCause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
-import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryCause;
 
 /** A consistent recovery point cannot be established. The message tells the operator why. */
 public final class NoRecoveryPoint extends Exception {

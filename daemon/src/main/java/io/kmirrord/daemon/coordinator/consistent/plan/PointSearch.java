@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import io.kmirrord.daemon.coordinator.consistent.plan.Links.TopicSet;
 import io.kmirrord.daemon.coordinator.consistent.plan.Slices.Slice;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.RecoveryProblem;
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryProblem;
 import io.kmirrord.statetopic.TopicOrder;
 import java.time.Instant;
 import java.util.ArrayList;

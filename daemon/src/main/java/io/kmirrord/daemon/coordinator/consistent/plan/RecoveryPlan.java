@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
+import io.kmirrord.model.view.RecoveryPoint;
 import io.kmirrord.statemachine.Rewind;
-import io.kmirrord.statemachine.view.RecoveryPoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
-import io.kmirrord.statemachine.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryCause;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.sync.acls;
 
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.Skipped;
 import org.apache.kafka.common.acl.AclBinding;
 
 /** Reports about ACLs that are not synced. They stay the same as long as nothing changes, so that each is written once. Pure. */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.Acl;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.Acl;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

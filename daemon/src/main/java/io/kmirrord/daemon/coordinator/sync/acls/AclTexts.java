@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.settings.NameList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.coordinator.sync.acls;
 
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.settings.Names;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.settings.Printable;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.sync.acls;
 
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
 import io.kmirrord.statetopic.access.AclIndex;
 import io.kmirrord.statetopic.access.OwnPrincipals;
 import io.kmirrord.statetopic.access.Restriction;

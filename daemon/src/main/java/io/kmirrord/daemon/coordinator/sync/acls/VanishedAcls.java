@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.sync.acls;
 
 import io.kmirrord.daemon.coordinator.sync.RemovalDelay;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.acls;
 
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import java.util.Collection;
 import java.util.NavigableSet;
 import java.util.Optional;

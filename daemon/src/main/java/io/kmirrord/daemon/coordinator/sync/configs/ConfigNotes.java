@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.Skipped;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.RecordValue.ConfigSync;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 

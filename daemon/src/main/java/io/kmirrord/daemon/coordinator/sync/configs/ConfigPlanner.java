@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.ConfigOrigins;
-import io.kmirrord.statemachine.view.MinInSync;
-import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.Shrink;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.view.ConfigOrigins;
+import io.kmirrord.model.view.MinInSync;
+import io.kmirrord.model.view.RecordValue.ConfigSync;
+import io.kmirrord.model.view.Shrink;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

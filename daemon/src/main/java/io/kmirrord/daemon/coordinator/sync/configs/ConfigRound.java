@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.view.ConfigDrift;
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.view.ConfigDrift;
+import io.kmirrord.model.view.FormerMirror;
+import io.kmirrord.model.view.RecordValue.ConfigSync;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
-import io.kmirrord.statemachine.view.ConfigDrift;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.ConfigDrift;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.sync.configs;
 
 import io.kmirrord.daemon.coordinator.sync.configs.ExpectedConfigs.Harm;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.settings.Commands;
-import io.kmirrord.statemachine.view.Clauses;
-import io.kmirrord.statemachine.view.ConfigDrift.Removal;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.view.Clauses;
+import io.kmirrord.model.view.ConfigDrift.Removal;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.ConfigOrigins;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.view.ConfigOrigins;
+import io.kmirrord.model.view.RecordValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

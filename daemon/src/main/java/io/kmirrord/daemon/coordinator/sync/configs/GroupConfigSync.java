@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 
 import io.kmirrord.daemon.coordinator.sync.RemovalDelay;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
 import java.util.HashMap;

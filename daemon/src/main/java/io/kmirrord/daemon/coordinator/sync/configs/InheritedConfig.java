@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.settings.NameList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.sync.configs;
 
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.view.RecordValue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

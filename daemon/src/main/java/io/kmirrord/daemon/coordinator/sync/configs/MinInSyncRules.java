@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.view.FormerMirror;
-import io.kmirrord.statemachine.view.MinInSync;
+import io.kmirrord.model.view.FormerMirror;
+import io.kmirrord.model.view.MinInSync;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 
 import io.kmirrord.daemon.coordinator.sync.configs.ExpectedConfigs.Effect;
 import io.kmirrord.daemon.coordinator.sync.configs.ExpectedConfigs.Harm;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.verify.VerifyPass;
-import io.kmirrord.statemachine.view.ConfigDrift.Removal;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.verify.VerifyPass;
+import io.kmirrord.model.view.ConfigDrift.Removal;
 import java.util.ArrayList;
 import java.util.List;
 

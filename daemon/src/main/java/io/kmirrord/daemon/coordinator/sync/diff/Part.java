@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.diff;
 
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Unread;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.diff;
 
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Subject;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Subject;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

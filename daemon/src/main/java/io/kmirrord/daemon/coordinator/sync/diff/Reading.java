@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.diff;
 
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.diff.Side;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.model.diff.Side;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.diff.Unread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

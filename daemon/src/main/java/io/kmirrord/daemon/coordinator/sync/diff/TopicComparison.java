@@ -2,11 +2,11 @@
 package io.kmirrord.daemon.coordinator.sync.diff;
 
 import io.kmirrord.bridge.wire.TopicIds;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.sync.diff;
 
 import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
-import io.kmirrord.statemachine.diff.Side;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.diff.Unread;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.settings.NameList;
+import io.kmirrord.model.diff.Side;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.diff.Unread;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.settings.NameList;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.Collection;
 import java.util.List;

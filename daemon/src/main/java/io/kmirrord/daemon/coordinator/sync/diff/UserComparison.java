@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.diff;
 
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.settings.ExcludedUsers;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.settings.ExcludedUsers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

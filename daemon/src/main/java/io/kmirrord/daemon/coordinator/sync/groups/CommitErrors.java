@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

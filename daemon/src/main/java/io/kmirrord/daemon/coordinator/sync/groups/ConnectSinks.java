@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

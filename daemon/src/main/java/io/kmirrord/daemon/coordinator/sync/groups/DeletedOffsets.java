@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
 import io.kmirrord.daemon.coordinator.sync.groups.OffsetOrigins.Orphans;
+import io.kmirrord.model.view.SyncedGroup.Origin;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.SyncedGroup.Origin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

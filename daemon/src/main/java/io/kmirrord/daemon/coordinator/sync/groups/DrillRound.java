@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.DrillEnd;
+import io.kmirrord.model.view.DrillOffsets;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.DrillEnd;
-import io.kmirrord.statemachine.view.DrillOffsets;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.StateRecord;
-import io.kmirrord.statemachine.view.StateView;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
-import io.kmirrord.statemachine.permission.Grants;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Grants;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

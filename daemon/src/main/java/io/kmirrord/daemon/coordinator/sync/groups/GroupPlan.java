@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

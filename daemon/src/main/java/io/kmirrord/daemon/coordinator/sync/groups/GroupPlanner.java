@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.groups.GroupPlan.Outcome;
 import io.kmirrord.daemon.coordinator.sync.groups.GroupPlan.Pair;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.settings.Plural;
-import io.kmirrord.statemachine.view.Skipped;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
-import io.kmirrord.statemachine.permission.Coverage;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.model.permission.Coverage;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.settings.GroupSettings;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;

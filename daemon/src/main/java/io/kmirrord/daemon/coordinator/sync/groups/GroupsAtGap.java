@@ -3,13 +3,13 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PresentStates;
 import io.kmirrord.daemon.threads.NoAnswerException;
+import io.kmirrord.model.settings.GroupSettings;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.StopOffsets;
-import io.kmirrord.statemachine.settings.GroupSettings;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.StateView.DesiredTopic;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.groups.GroupPlan.Pair;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

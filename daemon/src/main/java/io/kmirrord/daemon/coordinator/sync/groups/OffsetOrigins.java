@@ -3,10 +3,10 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.bridge.timers.LongTimers;
 import io.kmirrord.daemon.coordinator.sync.groups.GroupPlan.Pair;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.SyncedGroup;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.SyncedGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

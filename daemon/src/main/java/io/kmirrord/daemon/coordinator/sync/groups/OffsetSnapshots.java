@@ -57,7 +57,7 @@ final class OffsetSnapshots {
      * @param offsets the newest source offsets whose records are all on the destination
      * @param readMs when they were read, wall clock
      * @param complete partitions that have every record that the source had in this round
-     * @param firstEnds see {@link io.kmirrord.statemachine.view.RecordValue.GroupSync}; of the partitions in their first round
+     * @param firstEnds see {@link io.kmirrord.model.view.RecordValue.GroupSync}; of the partitions in their first round
      * @param awaited why each topic keeps newer offsets back
      */
     record Released(

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
 import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.model.view.StateView;
+import io.kmirrord.model.view.SyncedGroup;
 import io.kmirrord.statemachine.StopOffsets;
-import io.kmirrord.statemachine.view.StateView;
-import io.kmirrord.statemachine.view.SyncedGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -2,7 +2,7 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.settings.Printable;
+import io.kmirrord.model.settings.Printable;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Deadline;
 import io.kmirrord.statetopic.kafka.Threads;

@@ -2,10 +2,10 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PresentStates;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.GroupOffset;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.StopOffsets;
-import io.kmirrord.statemachine.view.StateView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

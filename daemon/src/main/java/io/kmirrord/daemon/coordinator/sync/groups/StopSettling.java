@@ -3,11 +3,11 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.settings.MirrorSettings;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.Printable;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.Printable;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.kafka.Problems;

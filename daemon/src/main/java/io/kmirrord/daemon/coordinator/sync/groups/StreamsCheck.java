@@ -2,12 +2,12 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.threads.NoAnswerException;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.settings.NameList;
-import io.kmirrord.statemachine.settings.StreamsTopics;
-import io.kmirrord.statemachine.settings.TopicNames;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateView;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.settings.NameList;
+import io.kmirrord.model.settings.StreamsTopics;
+import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.ArrayList;
 import java.util.Collections;

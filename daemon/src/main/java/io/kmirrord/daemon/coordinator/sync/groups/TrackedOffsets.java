@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
-import io.kmirrord.statemachine.view.SyncedGroup;
-import io.kmirrord.statemachine.view.SyncedGroup.Origin;
+import io.kmirrord.model.view.SyncedGroup;
+import io.kmirrord.model.view.SyncedGroup.Origin;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.PartitionMaps;
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Resource;
-import io.kmirrord.statemachine.permission.Role;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Resource;
+import io.kmirrord.model.permission.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.RemovalDelay;
 import io.kmirrord.daemon.coordinator.sync.groups.OffsetOrigins.Orphans;
+import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.SyncReason;
-import io.kmirrord.statemachine.view.Skipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.datapath.replication.check;
 
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.protocol.BatchHeader;
 import io.kmirrord.protocol.RecordBatches;
-import io.kmirrord.statemachine.settings.Plural;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.InputStream;

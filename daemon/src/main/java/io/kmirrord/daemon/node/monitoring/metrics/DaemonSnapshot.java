@@ -3,9 +3,9 @@ package io.kmirrord.daemon.node.monitoring.metrics;
 
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.daemon.datapath.limits.FetchPace;
+import io.kmirrord.model.assessment.Finding;
+import io.kmirrord.model.view.ReadinessSummary;
 import io.kmirrord.protocol.security.ClientCertificate;
-import io.kmirrord.statemachine.assessment.Finding;
-import io.kmirrord.statemachine.view.ReadinessSummary;
 import java.util.List;
 import java.util.Map;
 
@@ -70,7 +70,7 @@ public record DaemonSnapshot(
      * @param groups group offset sync statistics since this daemon became the mirror's coordinator
      * @param findings about the mirror as a whole
      * @param recoveryPoint 1 if a recent search found a consistent recovery point, else 0; -1 if the coordinator does not search
-     * @param recoveryPointAgeMs as in {@link io.kmirrord.statemachine.view.Coordinated#pointAgeMs}
+     * @param recoveryPointAgeMs as in {@link io.kmirrord.model.view.Coordinated#pointAgeMs}
      * @param withoutStandby topics that were failed over and not failed back; -1 if that is not known yet
      */
     public record Ownership(

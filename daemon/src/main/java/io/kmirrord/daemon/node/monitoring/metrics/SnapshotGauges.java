@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.node.monitoring.metrics;
 
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.model.assessment.Finding;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.Finding;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

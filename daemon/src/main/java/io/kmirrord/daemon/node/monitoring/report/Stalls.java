@@ -2,9 +2,9 @@
 package io.kmirrord.daemon.node.monitoring.report;
 
 import io.kmirrord.daemon.datapath.partition.ActorStatus;
+import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.settings.Plural;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.monitoring.report;
 
+import io.kmirrord.model.assessment.Quantity;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.assessment.Quantity;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.consistent.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.permission.AclList;
-import io.kmirrord.statemachine.permission.Grant;
-import io.kmirrord.statemachine.settings.MirrorSettings;
+import io.kmirrord.model.permission.AclList;
+import io.kmirrord.model.permission.Grant;
+import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.statetopic.permission.Authorizer;
 import java.util.HashMap;
 import java.util.Map;

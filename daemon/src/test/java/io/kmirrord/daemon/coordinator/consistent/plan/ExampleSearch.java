@@ -2,8 +2,8 @@
 package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import io.kmirrord.daemon.coordinator.consistent.Tails;
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statetopic.TopicOrder;
 import java.util.HashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import static io.kmirrord.daemon.coordinator.consistent.plan.Example.B;
 import static io.kmirrord.daemon.coordinator.consistent.plan.Example.REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecoveryPoint;
+import io.kmirrord.model.view.RecoveryPoint;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

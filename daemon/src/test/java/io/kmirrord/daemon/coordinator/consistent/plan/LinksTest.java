@@ -6,8 +6,8 @@ import static io.kmirrord.daemon.coordinator.consistent.plan.Example.B;
 import static io.kmirrord.daemon.coordinator.consistent.plan.Example.REPARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.OrderSetting;
-import io.kmirrord.statemachine.settings.TopicNames;
+import io.kmirrord.model.settings.OrderSetting;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statetopic.TopicOrder;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -5,7 +5,7 @@ import io.kmirrord.daemon.coordinator.consistent.plan.Round.Offset;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round.Topic;
 import io.kmirrord.daemon.coordinator.consistent.plan.Scenario.Trait;
 import io.kmirrord.daemon.coordinator.consistent.plan.SourceLog.Kind;
-import io.kmirrord.statemachine.settings.OrderSetting;
+import io.kmirrord.model.settings.OrderSetting;
 import io.kmirrord.statetopic.TopicOrder;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,8 +8,8 @@ import static io.kmirrord.daemon.coordinator.consistent.plan.Example.TOPICS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kmirrord.model.view.RecoveryCause;
 import io.kmirrord.statemachine.Rewind;
-import io.kmirrord.statemachine.view.RecoveryCause;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,8 +3,8 @@ package io.kmirrord.daemon.coordinator.consistent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecoveryCause;
-import io.kmirrord.statemachine.view.RecoveryProblem;
+import io.kmirrord.model.view.RecoveryCause;
+import io.kmirrord.model.view.RecoveryProblem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeAcls;
 import io.kmirrord.daemon.source.profile.SourcePolicy;
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.settings.AclRule;
-import io.kmirrord.statemachine.settings.AclSettings;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.settings.AclRule;
+import io.kmirrord.model.settings.AclSettings;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statetopic.AclScope;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,9 +4,9 @@ package io.kmirrord.daemon.coordinator.sync.acls;
 import static io.kmirrord.daemon.fake.FakeAcls.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.permission.Permission;
-import io.kmirrord.statemachine.permission.Role;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Role;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;

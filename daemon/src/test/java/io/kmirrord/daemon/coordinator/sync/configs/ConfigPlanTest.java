@@ -4,12 +4,12 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeConfigs;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
-import io.kmirrord.statemachine.view.ConfigOrigins;
-import io.kmirrord.statemachine.view.RecordValue.ConfigSync;
-import io.kmirrord.statemachine.view.Shrink;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.settings.ConfigSettings.OnShrink;
+import io.kmirrord.model.view.ConfigOrigins;
+import io.kmirrord.model.view.RecordValue.ConfigSync;
+import io.kmirrord.model.view.Shrink;
+import io.kmirrord.model.view.Skipped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeConfigs;
-import io.kmirrord.statemachine.settings.ConfigSettings;
-import io.kmirrord.statemachine.settings.ConfigSettings.OnShrink;
+import io.kmirrord.model.settings.ConfigSettings;
+import io.kmirrord.model.settings.ConfigSettings.OnShrink;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

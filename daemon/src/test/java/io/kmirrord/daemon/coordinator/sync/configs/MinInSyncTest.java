@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

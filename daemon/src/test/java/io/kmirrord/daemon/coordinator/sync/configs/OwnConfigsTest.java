@@ -3,7 +3,7 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.model.settings.ConfigSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

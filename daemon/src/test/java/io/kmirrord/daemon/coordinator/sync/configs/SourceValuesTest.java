@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.sync.configs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeConfigs;
-import io.kmirrord.statemachine.settings.ConfigSettings;
+import io.kmirrord.model.settings.ConfigSettings;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

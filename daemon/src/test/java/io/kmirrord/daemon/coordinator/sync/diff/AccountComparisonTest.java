@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.settings.ExcludedUsers;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.settings.ExcludedUsers;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

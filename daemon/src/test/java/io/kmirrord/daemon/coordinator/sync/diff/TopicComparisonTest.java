@@ -4,10 +4,10 @@ package io.kmirrord.daemon.coordinator.sync.diff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.coordinator.sync.diff.TopicComparison.Topic;
+import io.kmirrord.model.diff.Difference;
+import io.kmirrord.model.diff.Difference.Kind;
+import io.kmirrord.model.settings.TopicNames;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.diff.Difference;
-import io.kmirrord.statemachine.diff.Difference.Kind;
-import io.kmirrord.statemachine.settings.TopicNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package io.kmirrord.daemon.coordinator.sync.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.diff.Side;
-import io.kmirrord.statemachine.diff.Subject;
-import io.kmirrord.statemachine.diff.Unread;
+import io.kmirrord.model.diff.Side;
+import io.kmirrord.model.diff.Subject;
+import io.kmirrord.model.diff.Unread;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

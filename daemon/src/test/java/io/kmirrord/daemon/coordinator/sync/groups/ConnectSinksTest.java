@@ -5,7 +5,7 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.A0;
 import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.assessment.SyncReason;
+import io.kmirrord.model.assessment.SyncReason;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;

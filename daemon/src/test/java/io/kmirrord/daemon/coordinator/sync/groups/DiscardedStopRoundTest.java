@@ -5,7 +5,7 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.A0;
 import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.MIRROR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.view.RecordValue;
+import io.kmirrord.model.view.RecordValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

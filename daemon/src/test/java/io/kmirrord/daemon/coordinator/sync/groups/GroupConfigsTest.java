@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.coordinator.sync.diff.GroupConfigComparison;
 import io.kmirrord.daemon.coordinator.sync.diff.Part;
-import io.kmirrord.statemachine.view.Skipped;
+import io.kmirrord.model.view.Skipped;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.daemon.fake.FakeCommits;
-import io.kmirrord.statemachine.view.CutOwed;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.view.CutOwed;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

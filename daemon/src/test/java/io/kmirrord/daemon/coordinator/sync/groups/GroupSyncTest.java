@@ -11,12 +11,12 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.daemon.fake.FakeGroups;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;
 import java.util.List;

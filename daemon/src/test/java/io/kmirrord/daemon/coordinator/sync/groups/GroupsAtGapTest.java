@@ -7,9 +7,9 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.MIRROR;
 import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.RecordKey;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.Map;
 import java.util.UUID;

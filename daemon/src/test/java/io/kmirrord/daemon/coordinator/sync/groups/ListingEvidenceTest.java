@@ -4,7 +4,7 @@ package io.kmirrord.daemon.coordinator.sync.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.threads.Calls;
-import io.kmirrord.statemachine.settings.GroupSettings;
+import io.kmirrord.model.settings.GroupSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

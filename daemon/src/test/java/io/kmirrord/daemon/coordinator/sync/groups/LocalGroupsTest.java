@@ -7,10 +7,10 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.Desired;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;

@@ -9,15 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.kmirrord.daemon.fake.FakeCommits;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.EffectId;
 import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.TrailingGap;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
-import io.kmirrord.statemachine.view.Skipped;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;

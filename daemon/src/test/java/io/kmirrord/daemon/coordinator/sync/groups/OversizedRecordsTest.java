@@ -6,10 +6,10 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.MIRROR;
 import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kmirrord.statemachine.codec.RecordSize;
-import io.kmirrord.statemachine.view.DrillOffsets;
-import io.kmirrord.statemachine.view.Skipped;
-import io.kmirrord.statemachine.view.StateRecord;
+import io.kmirrord.model.codec.RecordSize;
+import io.kmirrord.model.view.DrillOffsets;
+import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.StateRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -8,12 +8,12 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kmirrord.daemon.fake.FakeCommits;
+import io.kmirrord.model.view.CutOwed;
+import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Rewind;
 import io.kmirrord.statemachine.StateName;
-import io.kmirrord.statemachine.view.CutOwed;
-import io.kmirrord.statemachine.view.RecordKey;
-import io.kmirrord.statemachine.view.RecordValue;
 import io.kmirrord.testkit.mirror.StateValues;
 import io.kmirrord.testkit.process.Poll;
 import java.time.Duration;

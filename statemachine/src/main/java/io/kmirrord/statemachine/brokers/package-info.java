@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Classifies Kafka's broker configs and features, and finds those that would make a source's applications fail on the destination. Pure. */
-@NullMarked
-package io.kmirrord.statemachine.brokers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Typed settings parsed from text, with the same checks for writers and readers. Pure. */
-@NullMarked
-package io.kmirrord.statemachine.settings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-package io.kmirrord.statemachine.view;
-
-/** A mirror on any cluster, and the cluster that it replicates from. */
-public record Hop(String mirror, String sourceClusterId) {}

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Tests of the comparison of broker settings. */
-@NullMarked
-package io.kmirrord.statemachine.brokers;
-
-import org.jspecify.annotations.NullMarked;

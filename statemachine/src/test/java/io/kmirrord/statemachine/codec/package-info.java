@@ -1,5 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-@NullMarked
-package io.kmirrord.statemachine.codec;
-
-import org.jspecify.annotations.NullMarked;
