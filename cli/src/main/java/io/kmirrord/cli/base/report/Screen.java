@@ -80,7 +80,7 @@ public final class Screen {
         budget += table.lines().count() + 1;
     }
 
-    /** @param opened whether the command has made their topics writable */
+    /** Adds the causes of failed partitions; {@code opened} says whether the command has made their topics writable. */
     public void causes(List<CauseRow> rows, boolean opened) {
         causes.addAll(rows);
         writable = opened;
