@@ -123,7 +123,11 @@ public record SetSelection(
     }
 
     private static Optional<TransactionUse> use(StateView view, MoveTarget target, String topic) {
-        return view.get(new RecordKey.TransactionUse(target.mirror(), topic)).map(TransactionUse.class::cast);
+        return view.get(new RecordKey.TransactionUse(target.mirror(), topic))
+                .map(TransactionUse.class::cast)
+                .filter(use -> view.mirror(target.mirror())
+                        .filter(definition -> definition.sinceGeneration() == use.sinceGeneration())
+                        .isPresent());
     }
 
     private static List<TopicPartition> replicated(MirrorSnapshot facts, DesiredTopic topic) {

@@ -207,6 +207,15 @@ final class EachSetTest {
     }
 
     @Test
+    void aRecordOfAnEarlierMirrorDoesNotProveThatATopicIsPlain() {
+        cluster.state.seed(new StateRecord(
+                new RecordKey.TransactionUse("west", "users"), TransactionUse.none(Samples.GENERATION - 2, 1)));
+        cluster.unreported.add(new TopicPartition("users", 0));
+        assertThat(cluster.run("failover", "west", "--yes").exitCode()).isEqualTo(ExitCode.PARTIAL);
+        assertThat(stoppedPlainly()).isEmpty();
+    }
+
+    @Test
     void aTopicThatIsKnownToBePlainNeedsNoResponseOfItsLeader() {
         cluster.state.seed(new StateRecord(
                 new RecordKey.TransactionUse("west", "users"), TransactionUse.none(Samples.GENERATION - 1, 1)));
