@@ -97,7 +97,9 @@ public record CleanerConfigs(Map<String, String> own, long atMs, long settledMs,
      * @param now the configs that the topic sets
      */
     public List<String> raised(Map<String, String> now, long nowMs) {
-        if (atMs == 0 || (settledMs > 0 && !restored) || (nowMs - atMs > TEMPORARY_MS && !pauses(now))) {
+        // A standby follows a restoration well within a week. A later raise is the operator's own.
+        boolean settled = settledMs > 0 && (!restored || nowMs - settledMs > EXTENSION_MS);
+        if (atMs == 0 || settled || (nowMs - atMs > TEMPORARY_MS && !pauses(now))) {
             return List.of();
         }
         return DEFAULTS.keySet().stream()

@@ -45,6 +45,14 @@ final class CleanerConfigsTest {
                 .isEmpty();
     }
 
+    @Test
+    void aPauseLongAfterARestorationIsTheOperatorsOwn() {
+        CleanerConfigs restored = new CleanerConfigs(Map.of(), 10, 15, true);
+        assertThat(restored.raised(Map.of(RATIO, "1"), DAY_MS)).containsExactly(RATIO);
+        assertThat(restored.raised(Map.of(RATIO, "1"), 8 * DAY_MS)).isEmpty();
+        assertThat(restored.advised(Map.of(RATIO, "1"), Map.of(), 100 * DAY_MS)).isEmpty();
+    }
+
     private CleanerConfigs stop(long generation, String ratio, boolean drill) {
         view.apply(new StateRecord(
                 new RecordKey.Mirror("m", 1, "op"),
