@@ -62,7 +62,9 @@ record DiscoveryPlan(
             SourceTopic topic = source.topics().get(name);
             DestinationAccess.Topic there = destination.get(name);
             Refusal changed = TopicIdentity.check(facts, own, scope.means(name), source, described);
-            if (changed != null && facts.isFollower(name)) {
+            if (changed != null
+                    && facts.isFollower(name)
+                    && changed.code() != RefusalCode.MORE_PARTITIONS_AT_DESTINATION) {
                 if (own.state() != Desired.STOPPED) {
                     stop.add(own);
                 }

@@ -56,7 +56,7 @@ final class DiscoveryPlanTest {
                 MirrorSettings.usable(facts.definition().config()).orElseThrow(),
                 StartScope.followed(facts.definition()),
                 SourceTopics.of(source.listing()),
-                destination.describe(Set.of("a", "b", "no-b")));
+                destination.describe(Set.of("a", "a.recovered", "b", "no-b")));
     }
 
     @Test
@@ -64,6 +64,18 @@ final class DiscoveryPlanTest {
         source.topic("b", B, 1);
         source.topic("no-b", new UUID(1, 3), 1);
         assertThat(plan().start()).extracting(SourceTopic::name).containsExactly("b");
+    }
+
+    @Test
+    void aRecoveredTopicStopsWhenItIsDeletedButNotWhenItHasMorePartitions() {
+        states.desired("m", "a.recovered", B, 4, 0, Desired.MIRRORING);
+        states.state("m", "a.recovered", B, 0, 4, StateName.MIRRORING);
+        source.topic("a.recovered", B, 1);
+        assertThat(plan().stop()).singleElement().matches(own -> own.topic().equals("a.recovered"));
+
+        destination.topic("a.recovered", B, 2);
+        assertThat(plan().stop()).isEmpty();
+        assertThat(plan().refused()).containsOnlyKeys("a.recovered");
     }
 
     @Test
