@@ -54,6 +54,8 @@ public final class NetworkBrokers implements Brokers {
         this.known = List.copyOf(known);
         Map<String, Object> named = new HashMap<>(settings);
         named.put(CommonClientConfigs.CLIENT_ID_CONFIG, clientId);
+        // Also limits the handshake with a frozen broker, which holds back the responses of the others.
+        named.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
         client = RoutedClients.network(named, IN_FLIGHT, host -> counted(host, resolver.resolve(host)));
     }
 
