@@ -53,6 +53,8 @@ public final class MirrorText {
     }
 
     /**
+     * Returns the description of a mirror.
+     *
      * @param detailed whether the partitions and the daemons' messages are listed
      * @param all whether nothing is shortened
      */
