@@ -63,7 +63,7 @@ public final class RaisedConfigs {
         Map<String, Stop> stops = await(() -> calls.state().topic().read(this::unsettled));
         if (stops.isEmpty()) {
             standbys.clear();
-        } else if (standbys.values().stream().allMatch(Future::isDone)) {
+        } else if (hasResponses()) {
             Map<String, Map<UUID, MirroredTopic>> read = new HashMap<>();
             standbys.forEach((mirror, response) -> {
                 if (response.state() == Future.State.SUCCESS) {
@@ -77,6 +77,11 @@ public final class RaisedConfigs {
                             mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
         }
         return calls.parts().timing().discovery();
+    }
+
+    /** Returns whether every request of the previous call has ended. */
+    boolean hasResponses() {
+        return standbys.values().stream().allMatch(Future::isDone);
     }
 
     private Map<String, Stop> unsettled(StateView view) {

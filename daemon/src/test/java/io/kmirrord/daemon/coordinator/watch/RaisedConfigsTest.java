@@ -13,6 +13,8 @@ import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.TombstoneHistory;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.testkit.process.Poll;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -59,9 +61,14 @@ final class RaisedConfigsTest {
             onSource.put(state.key(), state.value());
         }
         site.source.mirrorBack(onSource.ask(view -> MirroredTopics.from(view, "here")));
-        job.run();
-        job.run();
+        runAndAwaitResponses();
+        runAndAwaitResponses();
         return site.configs.own("table");
+    }
+
+    private void runAndAwaitResponses() {
+        job.run();
+        assertThat(Poll.until(Duration.ofSeconds(30), job::hasResponses)).isTrue();
     }
 
     @Test
