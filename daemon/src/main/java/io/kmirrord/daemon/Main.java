@@ -13,6 +13,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
@@ -100,12 +102,10 @@ public final class Main {
      * @param observer called with the effects of all partitions
      */
     public static void run(String[] args, EffectObserver observer) throws InterruptedException {
-        Assembly assembly;
-        Logger log;
         try {
             ConfigFile file = file(args);
             DaemonConfig config = file.read();
-            log = LoggerFactory.getLogger(Main.class);
+            Logger log = LoggerFactory.getLogger(Main.class);
             // The bridge client and the HTTP server log through the JDK, whose own handler escapes nothing.
             SLF4JBridgeHandler.removeHandlersForRootLogger();
             SLF4JBridgeHandler.install();
@@ -114,7 +114,14 @@ public final class Main {
                     config.append().bridgeSocket(),
                     config.destination().client().get("bootstrap.servers"),
                     Version.BUILD.text());
-            assembly = Assembly.start(config, file, observer, reason -> die(reason));
+            // A signal can arrive as soon as the first part runs.
+            CompletableFuture<Optional<Assembly>> started = new CompletableFuture<>();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(log, started), "kmirrord-stop"));
+            try {
+                started.complete(Optional.of(Assembly.start(config, file, observer, reason -> die(reason))));
+            } finally {
+                started.complete(Optional.empty());
+            }
         } catch (SettingsException e) {
             report(e.problems(), System.err);
             System.exit(USAGE);
@@ -124,9 +131,7 @@ public final class Main {
             System.exit(USAGE);
             return;
         }
-        CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(log, assembly), "kmirrord-stop"));
-        ended.await();
+        new CountDownLatch(1).await();
     }
 
     /** Ends the process; never waits for the shutdown, which waits for the caller's thread. */
@@ -154,9 +159,9 @@ public final class Main {
     }
 
     /** A hanging shutdown must not keep the process alive: the JVM exits when this returns. */
-    private static void stop(Logger log, Assembly assembly) {
+    private static void stop(Logger log, CompletableFuture<Optional<Assembly>> started) {
         log.info("stopping");
-        Thread closer = Threads.start("kmirrord-close", assembly::close);
+        Thread closer = Threads.start("kmirrord-close", () -> started.join().ifPresent(Assembly::close));
         try {
             closer.join(CLOSE_MS);
         } catch (InterruptedException e) {
