@@ -13,6 +13,7 @@ import io.kmirrord.testkit.mirror.Bridges;
 import io.kmirrord.testkit.mirror.DaemonProcess;
 import io.kmirrord.testkit.mirror.Daemons;
 import io.kmirrord.testkit.process.JavaCommand;
+import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.security.ClusterSecurity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -145,6 +146,8 @@ public final class Site {
      */
     public void mirror(List<String> topics, Duration timeout, Console console) {
         daemons = Optional.of(startDaemons(destination, bridges, "daemons"));
+        // create waits only briefly for a heartbeat. If a daemon does not come up, start reports that.
+        Poll.until(timeout, () -> daemons().values().stream().allMatch(Site::hasStartedOrExited));
         var replicas = Math.min(3, destination.brokers().size());
         verb(
                 console,
@@ -155,6 +158,10 @@ public final class Site {
                 "--set",
                 "replication.factor=" + replicas);
         start(topics, timeout, console);
+    }
+
+    private static boolean hasStartedOrExited(DaemonProcess daemon) {
+        return !daemon.isAlive() || daemon.logTail(1_000).contains("metrics and health on");
     }
 
     /** Starts more topics, after {@link #mirror}. */
