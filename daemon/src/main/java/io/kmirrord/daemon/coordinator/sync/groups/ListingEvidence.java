@@ -75,9 +75,15 @@ final class ListingEvidence {
         return System.nanoTime() - describeAgainNanos < 0;
     }
 
-    /** Lists groups. Probes come first: they wait for a leader, which would prove nothing about an earlier listing. */
+    /**
+     * Lists groups. Probes come first: they wait for a leader, which would prove nothing about an earlier listing. A new problem is
+     * reported only if a second listing has one too, because an election or the first connection of a busy host passes within seconds.
+     */
     GroupList list(Requests cluster, GroupScope scope) {
         GroupList list = listed(cluster, scope);
+        if (!degraded && !list.problems().isEmpty()) {
+            list = listed(cluster, scope);
+        }
         degraded = !list.problems().isEmpty();
         return list;
     }

@@ -33,6 +33,7 @@ class ListingEvidenceTest {
         RuntimeException topicFailure;
 
         Runnable duringList = () -> {};
+        int slowProbes;
         int probed;
         int described;
 
@@ -52,13 +53,14 @@ class ListingEvidenceTest {
         @Override
         public GroupOffsets probe(Set<String> groups) {
             probed += groups.size();
+            boolean slow = slowProbes-- > 0;
             Map<String, String> failed = new HashMap<>();
             Set<String> denied = new HashSet<>();
             for (String group : groups) {
                 if (prefixes.stream().noneMatch(group::startsWith)) {
                     denied.add(group);
                     failed.put(group, "denied");
-                } else if (leaders.getOrDefault(Utils.abs(group.hashCode()) % 50, -1) < 0) {
+                } else if (slow || leaders.getOrDefault(Utils.abs(group.hashCode()) % 50, -1) < 0) {
                     failed.put(group, "timed out");
                 }
             }
@@ -130,10 +132,25 @@ class ListingEvidenceTest {
     }
 
     @Test
-    void aLeaderThatMovesDuringTheListingMakesItIncomplete() {
-        brokers.duringList = () -> brokers.leaders.put(3, 2);
+    void leadersThatKeepMovingMakeTheListingIncomplete() {
+        brokers.duringList = () -> brokers.leaders.merge(3, 1, Integer::sum);
         assertThat(list(".*").isComplete()).isFalse();
+        brokers.duringList = () -> {};
         assertThat(list(".*").isComplete()).isTrue();
+    }
+
+    @Test
+    void oneElectionDuringTheListingIsNoProblem() {
+        brokers.duringList = () -> brokers.leaders.put(3, 2);
+        assertThat(list(".*").isComplete()).isTrue();
+    }
+
+    @Test
+    void aFirstProbeThatTimesOutIsNoProblem() {
+        brokers.slowProbes = 1;
+        assertThat(list(".*").isComplete()).isTrue();
+        brokers.slowProbes = 2;
+        assertThat(list(".*").isComplete()).isFalse();
     }
 
     @Test
