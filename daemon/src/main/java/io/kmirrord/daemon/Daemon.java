@@ -199,7 +199,8 @@ final class Daemon implements AutoCloseable {
         status.topicProblem(
                 text,
                 problem instanceof StateTopicException failure
-                        && failure.reason() == StateTopicException.Reason.NOT_FOUND);
+                        && (failure.reason() == StateTopicException.Reason.NOT_FOUND
+                                || failure.reason() == StateTopicException.Reason.EMPTY));
         if (!text.equals(lastProblem)) {
             LOG.warn("failed to open the state topic; retrying: {}", text);
             lastProblem = text;

@@ -11,6 +11,8 @@ public final class StateTopicException extends RuntimeException {
     public enum Reason {
         /** The topic does not exist and was not to be created. */
         NOT_FOUND,
+        /** The topic exists, but has never been written to. Its creator may be about to write the format record. */
+        EMPTY,
         /** The topic contains records of another format. */
         FOREIGN_FORMAT,
         /** Partition count or cleanup policy is wrong. */

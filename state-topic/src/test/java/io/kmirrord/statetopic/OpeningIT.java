@@ -78,7 +78,7 @@ final class OpeningIT {
     void aDaemonWaitsBrieflyForTheFormatRecordOfANewTopic(@TempDir Path memory) {
         StateTopicConfig config = SHARED.config("new");
         SHARED.create(config.stateTopic(), 50, 3, COMPACT);
-        refused(config.withMemory(memory), false, Reason.NOT_FOUND, "new-state is empty");
+        refused(config.withMemory(memory), false, Reason.EMPTY, "new-state is empty");
 
         var daemon = StateClients.open(config.withMemory(memory), false);
         try (StateTopic created = get(StateClients.open(config, true));
@@ -99,7 +99,7 @@ final class OpeningIT {
 
         StateTopicConfig foreign = SHARED.config("foreign");
         SHARED.create(foreign.stateTopic(), 50, 3, COMPACT);
-        refused(foreign, false, Reason.NOT_FOUND, "foreign-state is empty", "mirrorctl create");
+        refused(foreign, false, Reason.EMPTY, "foreign-state is empty", "mirrorctl create");
         try (RawRecords raw = new RawRecords(foreign)) {
             raw.write(17, "binary", "\u0000\u0001");
             refused(foreign, true, Reason.FOREIGN_FORMAT, "no Magic record", "another state.topic");

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -81,8 +82,17 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
     /** Runs {@code mirrorctl --cluster} with the rest of a line, and returns its output. */
     String run(int exitCode, String line) {
         Console run = console(line);
-        assertThat(run.exitCode()).as(line + "\n" + run.out() + run.err()).isEqualTo(exitCode);
+        assertThat(run.exitCode())
+                .as(() -> line + "\n" + run.out() + run.err() + logs(line.startsWith("west") ? west : east))
+                .isEqualTo(exitCode);
         return run.out() + run.err();
+    }
+
+    /** The report of a CI run is all that remains of it. */
+    private static String logs(Site site) {
+        return site.daemons().byNode().values().stream()
+                .map(daemon -> "\n" + daemon.name() + ":\n" + daemon.logTail(12))
+                .collect(Collectors.joining());
     }
 
     /** Like {@link #run}, whatever the exit code. */

@@ -21,7 +21,7 @@ public final class StateClients {
     /**
      * Checks the topics, or creates them, and starts to read. Idempotent.
      *
-     * @param create create missing topics; otherwise the future fails with NOT_FOUND
+     * @param create create missing topics; otherwise the future fails with NOT_FOUND or EMPTY
      * @return completes when the view was read to its end once; fails with {@link StateTopicException}
      */
     public static CompletableFuture<StateTopic> open(StateTopicConfig config, boolean create) {

@@ -208,7 +208,7 @@ public final class Opening {
         }
         if (verdict != FormatCheck.Verdict.OURS) {
             throw new StateTopicException(
-                    verdict == FormatCheck.Verdict.NOT_SET_UP ? Reason.NOT_FOUND : Reason.FOREIGN_FORMAT,
+                    verdict == FormatCheck.Verdict.NOT_SET_UP ? Reason.EMPTY : Reason.FOREIGN_FORMAT,
                     FormatCheck.text(verdict, config.stateTopic()));
         }
         if (!magic(intake).equals(Optional.ofNullable(FormatCheck.RECORD.value()))) {

@@ -73,7 +73,7 @@ final class ClientErrors {
             }
         }
         var error = switch (failure.reason()) {
-            case NOT_FOUND -> CliError.STATE_TOPIC_MISSING;
+            case NOT_FOUND, EMPTY -> CliError.STATE_TOPIC_MISSING;
             case FOREIGN_FORMAT -> CliError.FOREIGN_FORMAT;
             case WRONG_SETTINGS -> CliError.WRONG_STATE_TOPIC;
             case POLICY_VIOLATION -> CliError.TOPIC_POLICY;

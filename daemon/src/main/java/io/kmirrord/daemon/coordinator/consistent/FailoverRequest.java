@@ -177,7 +177,8 @@ final class FailoverRequest {
             return done(details);
         }
         requirePending(calls, key, request);
-        Decision stored = supervisor.decisions.store(decision);
+        // This form of the command opens no topic outside its decision.
+        Decision stored = supervisor.decisions.store(supervisor.decisions.forGroups(decision, survey, _ -> false));
         started = true;
         return Optional.of(supervisor.start(stored));
     }

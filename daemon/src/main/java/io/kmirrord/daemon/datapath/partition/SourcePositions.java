@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the source's own state topic, to learn where the source stopped mirroring from this cluster and through which mirrors it received
- * its topics. The topic counts as absent only if the source's metadata reports it as missing or it belongs to Kafka; any read failure is
+ * its topics. The topic counts as absent only if the source's metadata reports it as missing, it has never been written to, or it belongs to Kafka; any read failure is
  * {@link SourcePosition.Unreadable} (hazards.md#full-copy-after-a-drill). Thread-safe.
  */
 final class SourcePositions implements AutoCloseable {
@@ -151,7 +151,9 @@ final class SourcePositions implements AutoCloseable {
                             ofKafka = found.id();
                             return absent.get();
                         }
-                        return unreadable.apply(text(String.valueOf(cause.getMessage())));
+                        return isEmpty(cause)
+                                ? absent.get()
+                                : unreadable.apply(text(String.valueOf(cause.getMessage())));
                     });
         });
         return Futures.cancelling(greeted, result);
@@ -169,7 +171,13 @@ final class SourcePositions implements AutoCloseable {
                 && failure instanceof StateTopicException known
                 && (known.reason() == Reason.NATIVE_MIRRORING
                         || known.reason() == Reason.FOREIGN_FORMAT
-                        || known.reason() == Reason.NOT_FOUND);
+                        || known.reason() == Reason.NOT_FOUND
+                        || known.reason() == Reason.EMPTY);
+    }
+
+    /** The source's daemons create their state topic when they learn of a mirror, which is just when its partitions first read it. */
+    static boolean isEmpty(Throwable failure) {
+        return failure instanceof StateTopicException known && known.reason() == Reason.EMPTY;
     }
 
     /** The reader has its own connections, which may have reached another cluster when it was opened. */

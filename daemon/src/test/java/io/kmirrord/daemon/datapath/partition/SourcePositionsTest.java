@@ -17,9 +17,17 @@ final class SourcePositionsTest {
     @Test
     void onlyAnInternalTopicWithoutOurRecordsCountsAsAbsent() {
         assertThat(takenForKafkas(true))
-                .containsExactlyInAnyOrder(Reason.NATIVE_MIRRORING, Reason.FOREIGN_FORMAT, Reason.NOT_FOUND);
+                .containsExactlyInAnyOrder(
+                        Reason.NATIVE_MIRRORING, Reason.FOREIGN_FORMAT, Reason.NOT_FOUND, Reason.EMPTY);
         assertThat(takenForKafkas(false)).isEmpty();
         assertThat(SourcePositions.belongsToKafka(true, new IllegalStateException()))
                 .isFalse();
+    }
+
+    @Test
+    void aTopicThatWasNeverWrittenToHasNoPositions() {
+        assertThat(Stream.of(Reason.values())
+                        .filter(reason -> SourcePositions.isEmpty(new StateTopicException(reason, ""))))
+                .containsExactly(Reason.EMPTY);
     }
 }
