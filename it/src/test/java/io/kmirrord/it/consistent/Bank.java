@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -111,8 +110,7 @@ final class Bank {
                 }
             }
         } finally {
-            producer.close(worker.closeTimeout());
-            consumer.close(CloseOptions.timeout(worker.closeTimeout()));
+            worker.close(producer, consumer);
         }
     }
 

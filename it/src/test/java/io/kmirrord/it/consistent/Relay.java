@@ -92,8 +92,7 @@ final class Relay implements AutoCloseable {
                 }
             }
         } finally {
-            producer.close(worker.closeTimeout());
-            consumer.close(CloseOptions.timeout(worker.closeTimeout()));
+            worker.close(producer, consumer);
         }
     }
 

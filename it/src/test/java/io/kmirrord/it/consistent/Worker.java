@@ -4,6 +4,9 @@ package io.kmirrord.it.consistent;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
 /** A thread of an application, whose failure fails the test. Thread-safe. */
@@ -48,6 +51,15 @@ final class Worker {
     /** Returns how long the worker's clients may take to close: no time at all if their cluster is dead. */
     Duration closeTimeout() {
         return killed ? Duration.ZERO : Await.TIMEOUT;
+    }
+
+    /** An interrupt fails the first call. A consumer that stayed open would keep its membership when its cluster returns. */
+    void close(Producer<?, ?> producer, Consumer<?, ?> consumer) {
+        try {
+            producer.close(closeTimeout());
+        } finally {
+            consumer.close(CloseOptions.timeout(closeTimeout()));
+        }
     }
 
     void requireHealthy() {
