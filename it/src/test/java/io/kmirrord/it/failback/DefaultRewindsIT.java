@@ -137,6 +137,10 @@ final class DefaultRewindsIT {
         eventually(() -> assertThat(standby.mirrors()
                         .<Integer>read(view -> view.heartbeats().size()))
                 .isEqualTo(3));
+        // A cluster's first start needs all its brokers, to move their producer ids.
+        Records.create(source.cluster(), "earlier", 1, 1);
+        sites.run(ExitCode.OK, "west create earlier --source east --topics earlier --set replication.factor=2");
+        sites.run(ExitCode.OK, "west start earlier");
         assertThat(standby.cluster().node(3).stop()).isTrue();
         standby.daemons().beside(3).kill();
     }
