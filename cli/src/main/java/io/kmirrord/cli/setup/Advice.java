@@ -148,8 +148,7 @@ record Advice(
 
     /** Returns only the steps that the changes of a rerun need. */
     List<Step> steps(Rerun rerun) {
-        List<Step> steps = preparation(cluster -> rerun.isRepeated()
-                || rerun.changed(layout.out().resolve(cluster.name())).contains(GrantsScript.FILE));
+        List<Step> steps = preparation(cluster -> rerun.isRepeated() || hasNewGrants(cluster, rerun));
         site.installed().forEach(cluster -> update(cluster, rerun).ifPresent(steps::add));
         String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
         String mirror = site.source().name();
@@ -163,6 +162,12 @@ record Advice(
             steps.add(step("Start the new topics.", mirrorctl + "start " + mirror + " --topics " + topics));
         }
         return steps;
+    }
+
+    /** Where everyone may be allowed, the script names the cluster's ACLs, so it also changes because it has run. */
+    private boolean hasNewGrants(ClusterFacts cluster, Rerun rerun) {
+        return rerun.changed(layout.out().resolve(cluster.name())).contains(GrantsScript.FILE)
+                && !(cluster.mayAllowEveryone() && site.isGranted(cluster));
     }
 
     /** Kafka restarts only for its own settings and the bridge's. */

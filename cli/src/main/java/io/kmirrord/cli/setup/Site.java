@@ -5,6 +5,7 @@ import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.model.permission.Feature;
 import io.kmirrord.model.permission.Grant;
 import io.kmirrord.model.permission.Permission;
+import io.kmirrord.model.permission.Resource;
 import io.kmirrord.model.permission.Role;
 import io.kmirrord.model.permission.Scope;
 import io.kmirrord.model.settings.MirrorSettings;
@@ -16,6 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /**
  * Two clusters with the mirror and the accounts that connect them. Immutable.
@@ -140,6 +148,29 @@ record Site(
             }
         }
         return grants;
+    }
+
+    /** Returns whether a cluster needs ACLs, and already has each of them. */
+    boolean isGranted(ClusterFacts cluster) {
+        Map<String, List<Grant>> grants = grants(cluster);
+        Set<AclBinding> present = cluster.acls().orElse(Set.of());
+        return !grants.isEmpty()
+                && grants.entrySet().stream()
+                        .flatMap(own -> own.getValue().stream().flatMap(grant -> bindings(own.getKey(), grant)))
+                        .allMatch(present::contains);
+    }
+
+    static Stream<AclBinding> bindings(String principal, Grant grant) {
+        Resource resource = grant.resource();
+        ResourcePattern pattern = new ResourcePattern(
+                ResourceType.valueOf(resource.type().name()),
+                resource.name(),
+                resource.prefixed() ? PatternType.PREFIXED : PatternType.LITERAL);
+        return grant.operations().stream()
+                .map(operation -> new AclBinding(
+                        pattern,
+                        new AccessControlEntry(
+                                principal, "*", AclOperation.valueOf(operation.name()), AclPermissionType.ALLOW)));
     }
 
     List<Role> roles(ClusterFacts cluster, String principal) {

@@ -26,9 +26,8 @@ final class RerunTest {
     private List<String> allowed = List.of();
     private String gap = "0";
 
-    /** Returns the printed commands. */
-    private List<String> setup(String... topics) {
-        SetupOptions options = new SetupOptions(
+    private SetupOptions options(String... topics) {
+        return new SetupOptions(
                 "east",
                 "west",
                 TopicPatterns.parse(List.of(topics)),
@@ -38,7 +37,19 @@ final class RerunTest {
                 "",
                 false,
                 false);
-        return new Setup(options, Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
+    }
+
+    /** Adds the ACLs of west's script. */
+    private void grant(String... topics) {
+        Site.of(options(topics), east.facts(), west.facts())
+                .grants(west.facts())
+                .forEach((principal, grants) ->
+                        grants.forEach(grant -> Site.bindings(principal, grant).forEach(west.acls::add)));
+    }
+
+    /** Returns the printed commands. */
+    private List<String> setup(String... topics) {
+        return new Setup(options(topics), Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
                 .write(east.facts(), west.facts()).steps().stream()
                         .flatMap(step -> step.commands().stream())
                         .map(command -> command.replace(dir + "/", ""))
@@ -76,6 +87,21 @@ final class RerunTest {
         assertThat(steps).hasSize(3);
 
         assertThat(setup("orders", "payments")).isEqualTo(steps);
+        east.topics.add("payments");
+        assertThat(setup("orders", "payments")).isEmpty();
+    }
+
+    @Test
+    void theGrantsAreNotRepeatedWhereEveryoneMayBeAllowed() {
+        west.set(ClusterFacts.ALLOW_EVERYONE, "");
+        setup("orders");
+        carryOut();
+        grant("orders");
+        assertThat(setup("orders")).isEmpty();
+
+        west.topics.add("payments");
+        assertThat(setup("orders", "payments")).contains("sh site/west/grants.sh ADMIN_CLIENT_FILE");
+        grant("orders", "payments");
         east.topics.add("payments");
         assertThat(setup("orders", "payments")).isEmpty();
     }
