@@ -258,6 +258,11 @@ final class HardenedSiteIT {
 
     private void awaitTheFirstSyncs() {
         awaitAclsOnEast();
+        awaitARecoveryPoint();
+    }
+
+    /** A topic has none for some time after its replication has started or resumed. */
+    private void awaitARecoveryPoint() {
         eventually(
                 Duration.ofMinutes(3),
                 () -> assertThat(site.desk().ok(SetupSite.OPERATOR + "mirrorctl --cluster east plan failover west"))
@@ -313,6 +318,7 @@ final class HardenedSiteIT {
     private void goThroughADisasterAndBack() throws Exception {
         KafkaHost east = site.standby();
         KafkaHost west = site.origin();
+        awaitARecoveryPoint();
         west.host().ok("systemctl kill --signal=KILL kafka");
         killApplications();
         site.failOver();
@@ -361,6 +367,7 @@ final class HardenedSiteIT {
 
     /** Follows Uninstall in docs/start/install.md on both clusters. West cannot delete its state topic. */
     private void retireTheStandby() throws Exception {
+        awaitARecoveryPoint();
         site.operate("mirrorctl --cluster east stop west");
         site.operate("mirrorctl --cluster east delete west");
         site.operate("mirrorctl --cluster west delete east");
