@@ -13,6 +13,7 @@ import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.compare.ClusterReader;
 import io.kmirrord.testkit.junit.Clusters;
 import io.kmirrord.testkit.mirror.Release;
+import io.kmirrord.testkit.process.Jdks;
 import io.kmirrord.testkit.process.Poll;
 import io.kmirrord.testkit.workload.ContinuousLoad;
 import io.kmirrord.testkit.workload.LoadAudit;
@@ -20,6 +21,7 @@ import io.kmirrord.testkit.workload.LoadResult;
 import io.kmirrord.testkit.workload.LoadSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,12 +59,14 @@ final class UpgradeIT {
 
     /**
      * North is lost before the upgrade, so its consistent failover depends on the journal of the earlier release. The destination of
-     * the RPO limit is upgraded before its source.
+     * the RPO limit is upgraded before its source. East's brokers stay on Java 17.
      */
     @Test
     @Timeout(1500)
     void everyKindOfMirrorOutlastsTheUpgrade() throws Exception {
         Release former = Release.released(Release.PREVIOUS);
+        Path oldestJava =
+                Jdks.find(17).orElseGet(() -> Assumptions.abort("No JDK 17 found: install one and set JAVA_HOME_17"));
         KafkaCluster north = CLUSTERS.start("north", KafkaCluster.builder().brokers(1));
         try (UpgradedSite south = new UpgradedSite(CLUSTERS, "south", former, Map.of(), 1);
                 UpgradedSite site = new UpgradedSite(
@@ -74,7 +79,8 @@ final class UpgradeIT {
                                 "north",
                                 Map.of("bootstrap.servers", north.bootstrapServers()),
                                 LimitedSource.NAME,
-                                Map.of("bootstrap.servers", south.cluster().bootstrapServers())))) {
+                                Map.of("bootstrap.servers", south.cluster().bootstrapServers())),
+                        KafkaCluster.builder().brokers(2).javaHome(oldestJava))) {
             LoadResult journaled = journal(site, north);
             north.close();
             LimitedSource limited = new LimitedSource(south, site);
