@@ -75,8 +75,7 @@ final class SecondDayIT {
                         CLUSTERS,
                         "west",
                         AclTable.authorized(listeners.addTo(KafkaCluster.builder()))
-                                .property("allow.everyone.if.no.acl.found", "true")
-                                .property("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000"),
+                                .property("allow.everyone.if.no.acl.found", "true"),
                         Map.of("topics.allowed", ALLOWED))),
                 () -> CLUSTERS.manage(Site.withBridges(
                         CLUSTERS, "east", KafkaCluster.builder(), Map.of("topics.allowed", ALLOWED + ",payments"))),
@@ -173,7 +172,7 @@ final class SecondDayIT {
     void aTransactionThatWestAbortsIsNoWrite() throws Exception {
         run(ExitCode.OK, "east pause west --topics orders");
         Records.write(west.cluster(), ORDERS, 3, "lost");
-        Producer<String, String> open = Clients.transactional(west.cluster().bootstrapServers(), "shop", 10_000);
+        Producer<String, String> open = Clients.transactional(west.cluster().bootstrapServers(), "shop", 600_000);
         open.beginTransaction();
         Clients.send(open, "orders", 0, "open");
         west.cluster().nodes().forEach(KafkaNode::kill);
@@ -192,6 +191,9 @@ final class SecondDayIT {
         Records.write(east.cluster(), ORDERS, 1, "new");
         west.cluster().nodes().forEach(KafkaNode::launch);
         west.cluster().awaitReady(Duration.ofMinutes(2));
+        // As after a timeout. If that expired during the restart, Kafka would skip the marker of the leaderless
+        // partition.
+        west.offsets().admin().fenceProducers(List.of("shop")).all().get();
         awaitEnd(west, ORDERS, 15);
 
         eventually(() -> assertThat(output("east plan failback west"))
