@@ -8,6 +8,7 @@ import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.client.StateClients;
 import io.kmirrord.testkit.cluster.KafkaNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,6 +58,31 @@ final class ReadingIT {
                         get(other.readToEnd(view -> view.get(operation.key()).isPresent()));
                 assertThat(seen).as("operation %d", i).isTrue();
             }
+        }
+    }
+
+    @Test
+    void anErrorInAQuestionOrAListenerLeavesTheViewRunning() {
+        StateTopicConfig config = SHARED.config("errors");
+        try (StateTopic topic = SHARED.open(config)) {
+            assertThat(topic.<Boolean>read(_ -> {
+                        throw new StackOverflowError();
+                    }))
+                    .failsWithin(Duration.ofMinutes(1))
+                    .withThrowableThat()
+                    .withCauseInstanceOf(StackOverflowError.class);
+            topic.listen(new StateTopic.Listener() {
+                @Override
+                public void changed(StateView view, List<StateRecord> records) {
+                    throw new StackOverflowError();
+                }
+
+                @Override
+                public void health(Health health) {
+                    throw new NoClassDefFoundError();
+                }
+            });
+            assertThat(records(topic)).isNotEmpty();
         }
     }
 

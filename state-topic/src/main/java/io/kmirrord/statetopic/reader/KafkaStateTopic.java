@@ -73,7 +73,7 @@ final class KafkaStateTopic implements StateTopic {
     private <T> void answer(Function<StateView, T> question, CompletableFuture<T> answer) {
         try {
             answer.complete(question.apply(intake.view()));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             answer.completeExceptionally(e);
         }
     }

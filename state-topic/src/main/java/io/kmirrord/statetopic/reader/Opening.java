@@ -133,7 +133,7 @@ public final class Opening {
             while (!client.isClosed()) {
                 try {
                     thread.turn();
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     if (Thread.currentThread().isInterrupted()) {
                         throw e;
                     }

@@ -234,7 +234,7 @@ final class ViewThread {
     private static void report(Listener listener, Consumer<Listener> call) {
         try {
             call.accept(listener);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("A listener of the state topic failed: {}", listener, e);
         }
     }

@@ -194,7 +194,9 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
                 var _ = end(name);
             } else if (listensElsewhere(now)) {
                 LOG.info(
-                        "mirror {}: its source is cluster {}, nobody else is listened to", name, now.sourceClusterId());
+                        "mirror {}: its source is cluster {}; responses of other clusters are ignored",
+                        name,
+                        now.sourceClusterId());
                 var _ = end(name);
             }
             mirrors.put(name, now);
@@ -246,7 +248,7 @@ public final class Engine implements StateTopic.Listener, AutoCloseable {
     /** Reconnects the mirrors whose source profile files have changed. Thread-safe. */
     private CompletableFuture<Void> checkProfiles() {
         return sources.checkProfiles(mirrors::values, info -> {
-            LOG.info("mirror {}: its source profile has changed, connects anew", info.name());
+            LOG.info("mirror {}: its source profile has changed; reconnecting", info.name());
             var _ = end(info.name());
             sources.connect(info);
             desired(info, null);
