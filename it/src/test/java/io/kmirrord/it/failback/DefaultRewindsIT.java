@@ -75,7 +75,8 @@ final class DefaultRewindsIT {
             bank.transfer("first");
             sites.run(
                     ExitCode.OK,
-                    "west create %1$s --source east --topics %1$s-.* --set replication.factor=2".formatted(name));
+                    "west create %1$s --source east --topics %1$s-.* --set replication.factor=2 --set nodes.ignored=3"
+                            .formatted(name));
             return bank;
         }
 
@@ -137,10 +138,6 @@ final class DefaultRewindsIT {
         eventually(() -> assertThat(standby.mirrors()
                         .<Integer>read(view -> view.heartbeats().size()))
                 .isEqualTo(3));
-        // A cluster's first start needs all its brokers, to move their producer ids.
-        Records.create(source.cluster(), "earlier", 1, 1);
-        sites.run(ExitCode.OK, "west create earlier --source east --topics earlier --set replication.factor=2");
-        sites.run(ExitCode.OK, "west start earlier");
         assertThat(standby.cluster().node(3).stop()).isTrue();
         standby.daemons().beside(3).kill();
     }

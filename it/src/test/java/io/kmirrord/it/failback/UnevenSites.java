@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -91,8 +92,15 @@ record UnevenSites(Site west, Site east, Path clustersFile) {
     /** The report of a CI run is all that remains of it. */
     private static String logs(Site site) {
         return site.daemons().byNode().values().stream()
-                .map(daemon -> "\n" + daemon.name() + ":\n" + daemon.logTail(12))
-                .collect(Collectors.joining());
+                .flatMap(daemon -> {
+                    List<String> events = daemon.logTail(500)
+                            .lines()
+                            .filter(line -> !line.contains(" Reporter: "))
+                            .toList();
+                    return Stream.concat(
+                            Stream.of(daemon.name() + ":"), events.stream().skip(Math.max(0, events.size() - 10)));
+                })
+                .collect(Collectors.joining("\n"));
     }
 
     /** Like {@link #run}, whatever the exit code. */
