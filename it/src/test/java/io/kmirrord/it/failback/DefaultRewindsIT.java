@@ -180,6 +180,8 @@ final class DefaultRewindsIT {
     @SuppressWarnings("removal") // A group without members has no other way to send offsets to a transaction.
     void aJobThatEndedBeforeTheJournalStartedGetsItsLastOffset() throws Exception {
         Bank bank = Bank.create("idle");
+        // A group at the end of the log would be moved past the gap.
+        write(source, bank.clicks, 60, "unread");
         commitOffset(source, "job", bank.clicks, 1);
         sites.run(
                 ExitCode.OK, "west config idle --set consistent.failover=false --set groups.sync.interval.ms=3600000");
