@@ -95,11 +95,15 @@ final class FormerSourceChainIT {
 
     @Test
     @Order(1)
-    void aRestoredStateClosesNothingUntilTheFailoverIsRepeated() {
+    void aRestoredStateClosesNothingUntilTheFailoverIsRepeated() throws Exception {
         Path export = CLUSTERS.dir().resolve("east.jsonl");
         run("east failover west --topics restored" + INSISTING);
         run("east state export " + export);
+        east.daemons().beside(1).kill();
+        east.offsets().admin().deleteTopics(List.of("__mirror_state")).all().get();
         run("east state import --force " + export);
+        east.reopenMirrors();
+        east.daemons().beside(1).start();
         connect(west, "east", east);
 
         eventually(() -> assertThat(run("west list")).contains("both clusters accept writes to: restored"));
