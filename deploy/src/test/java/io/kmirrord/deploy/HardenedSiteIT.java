@@ -411,7 +411,7 @@ final class HardenedSiteIT {
         }
     }
 
-    /** Returns every config of a broker. Kafka hides some values, so their lines in its file stand in for them. */
+    /** Returns every config of a broker. Kafka hides some values, so their lines in its file are compared instead. */
     private static Map<String, String> configs(KafkaHost node) throws Exception {
         ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
         List<String> file = Files.readAllLines(node.host().path("/etc/kafka/server.properties"));
