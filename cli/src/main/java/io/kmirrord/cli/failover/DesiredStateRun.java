@@ -3,6 +3,7 @@ package io.kmirrord.cli.failover;
 
 import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.facts.Figure;
+import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.base.operation.Change;
 import io.kmirrord.cli.base.operation.ChangeMode;
 import io.kmirrord.cli.base.operation.Consent;
@@ -31,9 +32,11 @@ import io.kmirrord.cli.mirror.SetSelection;
 import io.kmirrord.model.assessment.Evidence;
 import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.view.RecoveryPoint;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -108,7 +111,7 @@ public record DesiredStateRun(
             first = ". " + SetsReport.LOCAL_STATE;
         }
         ChangeReport next = switch (verb) {
-            case FAILOVER -> report.opening(MOVE + first);
+            case FAILOVER -> withLocalState(report).opening(MOVE + first);
             case STOP ->
                 report.opening(
                         "keep the applications on the source; a stop moves no client" + (sets.tears() ? "" : first));
@@ -116,6 +119,14 @@ public record DesiredStateRun(
             default -> report;
         };
         return rewinds.map(one -> one.withChoices(next)).orElse(next);
+    }
+
+    /** The daemons finish a rewind that has outlasted the command, so no later result may give this step. */
+    private static ChangeReport withLocalState(ChangeReport report) {
+        RecoveryPoint point = report.recoveryPoint();
+        return point != null && point.truncatedOffsets() > 0 && report.exitCode() != ExitCode.OK
+                ? report.with(List.of(SetsReport.LOCAL_STATE_LATER), Map.of())
+                : report;
     }
 
     /** Returns the consent that the operator gives on a terminal, for the topics that have stayed read-only. */

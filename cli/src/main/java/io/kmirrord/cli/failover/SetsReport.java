@@ -45,6 +45,10 @@ public record SetsReport(
     public static final String LOCAL_STATE =
             "First delete the local state of Kafka Streams applications, which can be newer than the recovery point";
 
+    /** The same step, for a result in which the topics are not open yet. */
+    static final String LOCAL_STATE_LATER =
+            "before Kafka Streams applications start on this cluster, delete their local state, which can be newer than the recovery point";
+
     private static final String UNKNOWN = "it may have transactions, and one of its leaders does not respond";
 
     /** Returns the same with further topics that stay read-only. */

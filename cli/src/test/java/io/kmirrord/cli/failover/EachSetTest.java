@@ -262,7 +262,7 @@ final class EachSetTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             Run run = cluster.run("failover", "west", "--yes", "--timeout", "1ms");
             assertThat(run.exitCode()).isEqualTo(ExitCode.PARTIAL);
-            assertThat(run.out()).contains("not truncated yet: orders-0", TORN);
+            assertThat(run.out()).contains("not truncated yet: orders-0", TORN, "delete their local state");
         }
         assertThat(stoppedPlainly()).containsExactly("users");
         assertThat(cluster.run("failover", "west", "--yes", "--accept", "TORN_TRANSACTIONS")
