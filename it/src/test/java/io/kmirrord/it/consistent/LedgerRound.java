@@ -29,6 +29,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.awaitility.core.ThrowingRunnable;
 
@@ -211,6 +213,13 @@ final class LedgerRound implements AutoCloseable {
     private List<String> failBack() {
         west.daemons().start();
         west.cluster().awaitReady(PATIENCE);
+        // The marker of each transaction that west aborts raises the figure to confirm, and the failback then rejects
+        // the older one.
+        eventually(() -> assertThat(
+                        west.offsets().admin().listTransactions().all().get())
+                .map(TransactionListing::state)
+                .doesNotContain(
+                        TransactionState.ONGOING, TransactionState.PREPARE_ABORT, TransactionState.PREPARE_COMMIT));
         List<String> events = keys(west.cluster(), NAMES.events());
         Console plan = run("east plan failback west");
         Matcher loss = Pattern.compile("--confirm-loss\\s+(\\d+)").matcher(plan.out());

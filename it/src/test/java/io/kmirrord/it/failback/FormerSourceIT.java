@@ -4,6 +4,11 @@ package io.kmirrord.it.failback;
 import static io.kmirrord.it.failback.UnevenSites.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.bridge.client.BridgeClient;
+import io.kmirrord.bridge.client.BridgeClients;
+import io.kmirrord.bridge.client.ClientConfig;
+import io.kmirrord.bridge.wire.Request;
+import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.Clients;
 import io.kmirrord.it.fixture.Console;
@@ -104,6 +109,29 @@ final class FormerSourceIT {
         assertThat(TOPICS.stream().filter(topic -> !accepts(west, topic))).containsExactly("orders");
 
         secondRound(west, east);
+    }
+
+    @Test
+    void aClosureKeepsTheClientsThatASwitchoverHasMoved() throws IOException {
+        try (Site west = Site.start(CLUSTERS, "moved-west", KafkaCluster.builder(), CLOSING);
+                Site east = Site.start(CLUSTERS, "moved-east", KafkaCluster.builder(), CLOSING)) {
+            connect(west, east);
+            List.of("switched", "lost").forEach(topic -> Records.create(west.cluster(), topic, 1, 1));
+            run(ExitCode.OK, "east create west --source west --topics switched,lost");
+            run(ExitCode.OK, "east start west");
+            run(ExitCode.OK, "east switchover west --topics switched --yes --move-principal User:shop");
+            run(ExitCode.OK, "east failover west --topics lost --yes --accept SOURCE_RUNNING");
+
+            eventually(() -> assertThat(run(ExitCode.OK, "west list")).contains("rejects writes to: lost"));
+            eventually(() -> assertThat(accepts(west, "lost")).isFalse());
+            try (BridgeClient bridge =
+                    BridgeClients.connect(ClientConfig.of(west.bridges().socket(1), "it"))) {
+                assertThat(bridge.send(new Request.DescribeMove(), Response.Move.class)
+                                .join()
+                                .clients())
+                        .containsExactly("User:shop");
+            }
+        }
     }
 
     /** Each cluster is failed over in turn, so each has a fence and a record of a failover that is over. */
