@@ -27,7 +27,7 @@ final class Application implements AutoCloseable {
     /** The environment that .ci/install-tools creates. */
     static final Path TOOLS = CacheDir.path().resolve("tools-clients");
 
-    private static final Path SCRIPTS = Path.of("src/test/moving-clients").toAbsolutePath();
+    static final Path SCRIPTS = Path.of("src/test/moving-clients").toAbsolutePath();
 
     static final List<String> JVM_OPTIONS = List.of(
             "-Xmx256m",

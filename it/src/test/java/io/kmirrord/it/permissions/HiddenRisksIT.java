@@ -11,7 +11,6 @@ import io.kmirrord.it.fixture.Site;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.KafkaNode;
 import io.kmirrord.testkit.junit.Clusters;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -153,27 +152,4 @@ final class HiddenRisksIT {
 
         assertThat(served).isNotEmpty().allSatisfy(group -> awaitSynced(group, 7));
     }
-    // TEMP
-    @Test
-    @Order(0)
-    void platformatic() throws Exception {
-        Process p = new ProcessBuilder(
-                        "node", "/tmp/his/npm/read.mjs", east.cluster().bootstrapServers(), "orders", "30")
-                .redirectErrorStream(true)
-                .redirectOutput(new java.io.File("/tmp/his/npm/out.txt"))
-                .start();
-        try {
-            eventually(() -> assertThat(Files.readString(java.nio.file.Path.of("/tmp/his/npm/out.txt")))
-                    .contains("read 10"));
-            Records.write(west, ORDERS, 10, "new");
-            eventually(() -> assertThat(Files.readString(java.nio.file.Path.of("/tmp/his/npm/out.txt")))
-                    .contains("read 20"));
-            assertThat(p.waitFor(8, java.util.concurrent.TimeUnit.SECONDS)).isFalse();
-            Records.write(west, ORDERS, 10, "newer");
-            assertThat(p.waitFor(60, java.util.concurrent.TimeUnit.SECONDS)).isTrue();
-        } finally {
-            p.destroy();
-        }
-    }
-    // END
 }
