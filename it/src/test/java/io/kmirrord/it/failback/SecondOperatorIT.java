@@ -13,6 +13,9 @@ import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.junit.Clusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,11 +60,15 @@ final class SecondOperatorIT {
         return partition;
     }
 
-    /** Starts a failback that fails before it truncates, because the mirror limits a truncation to 3 records. */
-    private static void failToFailBack(String mirror) {
-        run(ExitCode.OK, "east config " + mirror + " --set max.cut.records=3");
-        assertThat(run(ExitCode.PARTIAL, "east failback " + mirror + " --yes --active east --confirm-loss 5"))
-                .contains("CUT_OVER_LIMIT");
+    /** Starts a failback that fails before it truncates. Returns the file that takes the place of its salvage directory. */
+    private static Path failToFailBack(String mirror) throws IOException {
+        String reverse = "east-" + mirror;
+        Path obstacle = Files.createFile(
+                Files.createDirectories(sites.site("west").salvage()).resolve(reverse));
+        run(ExitCode.OK, "east failback " + mirror + " --yes --active east --confirm-loss 5 --no-wait");
+        eventually(
+                () -> assertThat(run(ExitCode.OK, "west describe " + reverse)).contains("SALVAGE_FAILED"));
+        return obstacle;
     }
 
     private static List<StateRecord> desired(String cluster) {
@@ -122,9 +129,9 @@ final class SecondOperatorIT {
 
     @Test
     @Order(2)
-    void aFailedFailbackIsNoStandbyAndCanBeCancelledAndRepeated() {
+    void aFailedFailbackIsNoStandbyAndCanBeCancelledAndRepeated() throws IOException {
         TopicPartition quiet = failOver("quiet", "quiet");
-        failToFailBack("quiet");
+        Path obstacle = failToFailBack("quiet");
         String reverse = reverseOf("quiet");
 
         assertThat(rejected("east", "start quiet")).contains("through mirror " + reverse);
@@ -133,6 +140,7 @@ final class SecondOperatorIT {
         awaitWithoutStandby("quiet", 1);
 
         run(ExitCode.OK, "west stop " + reverse + " --yes");
+        Files.delete(obstacle);
         assertThat(rejected("east", "start quiet")).contains("taken over quiet");
         Records.write(sites.cluster("east"), quiet, 2, "production");
         Records.write(sites.cluster("west"), quiet, 7, "lost");
@@ -140,7 +148,7 @@ final class SecondOperatorIT {
                 .allSatisfy(text -> assertThat(text)
                         .contains("failed over; active: east", "`mirrorctl --cluster east plan failback quiet`"));
         assertThat(run(ExitCode.OK, "east plan failback quiet")).contains("truncate 12 records on west");
-        run(ExitCode.OK, "east failback quiet --yes --active east --confirm-loss 12 --overwrite-local");
+        run(ExitCode.OK, "east failback quiet --yes --active east --confirm-loss 12");
         awaitEnd(sites.site("west"), quiet, 13);
         awaitWithoutStandby("quiet", 0);
     }
@@ -153,10 +161,9 @@ final class SecondOperatorIT {
         String reverse = reverseOf("gone");
         sites.site("east").offsets().admin().deleteTopics(List.of("gone")).all().get();
 
-        assertThat(run(ExitCode.PARTIAL, "west start " + reverse + " --topics gone --overwrite-local"))
+        eventually(() -> assertThat(run(ExitCode.OK, "west describe " + reverse))
                 .contains("SOURCE_TOPIC_DELETED")
-                .doesNotContain("SOURCE_UNREACHABLE", "network");
-        assertThat(run(ExitCode.OK, "west describe " + reverse)).doesNotContain("SOURCE_UNREACHABLE", "network");
+                .doesNotContain("SOURCE_UNREACHABLE", "network"));
         // It would recreate the topic on the active cluster, read-only.
         assertThat(rejected("east", "start gone")).contains("through mirror " + reverse);
     }
