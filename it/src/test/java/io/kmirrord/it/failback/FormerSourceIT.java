@@ -126,6 +126,7 @@ final class FormerSourceIT {
             eventually(() -> assertThat(accepts(west, "lost")).isFalse());
             try (BridgeClient bridge =
                     BridgeClients.connect(ClientConfig.of(west.bridges().socket(1), "it"))) {
+                bridge.hello().join();
                 assertThat(bridge.send(new Request.DescribeMove(), Response.Move.class)
                                 .join()
                                 .clients())
