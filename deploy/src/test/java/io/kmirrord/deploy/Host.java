@@ -120,7 +120,7 @@ final class Host implements AutoCloseable {
                         "--return",
                         "--flush",
                         "--command",
-                        "stty cols 200; " + commands,
+                        "stty cols 1000; " + commands,
                         "/dev/null"))
                 .redirectErrorStream(true)
                 .start();
