@@ -25,6 +25,14 @@ public record Needs(Role role, Scope scope, String mirror, Collection<String> to
     public Needs {
         topics = topics.stream().sorted().toList();
         scope = scope.including(topics);
+        if (role == Role.RECOVERY) {
+            // A recovered topic joins the mirror automatically, and no application writes to it, so there is nothing to
+            // replay.
+            topics = topics.stream()
+                    .filter(topic -> !topic.endsWith(Scope.RECOVERED))
+                    .toList();
+            scope = scope.withoutRecovered();
+        }
         // No ACL can name the others: kafka-acls.sh trims a name, and reads an asterisk as all groups.
         groups = groups.stream()
                 .filter(id -> !id.isEmpty() && !id.equals(Resource.WILDCARD))

@@ -83,6 +83,16 @@ public record Scope(
                 features);
     }
 
+    /** Returns this scope without the patterns that name a recovered topic. */
+    Scope withoutRecovered() {
+        return new Scope(
+                stateTopic,
+                progressTopic,
+                topics.stream().filter(pattern -> !pattern.endsWith(RECOVERED)).toList(),
+                groups,
+                features);
+    }
+
     /** Returns whether one of the {@link #resources} of a target matches no more than the mirror's patterns. */
     boolean isExact(Target target, Resource resource) {
         List<String> patterns = switch (target) {

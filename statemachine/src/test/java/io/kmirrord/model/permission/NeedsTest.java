@@ -62,6 +62,19 @@ final class NeedsTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(Role.class)
+    void theGeneratedGrantsStillSufficeOnceRecoveredTopicsAreMirrored(Role role) {
+        for (List<String> patterns :
+                List.of(List.of("orders", "billing-.*"), List.of("orders", "billing-.*", "orders\\.recovered"))) {
+            Scope grown = Scope.of(patterns, List.of("shop-.*"), SCOPE.features());
+            assertThat(missing(
+                            needs(role, grown, "orders", "orders.recovered", "billing-eu.recovered"),
+                            Permission.grants(SCOPE, role)))
+                    .isEmpty();
+        }
+    }
+
     @Test
     void aclsOnTheExistingTopicsSufficeForAPattern() {
         Scope scope = Scope.of(List.of("billing-.*"), List.of(), Set.of(Feature.BASIC));
