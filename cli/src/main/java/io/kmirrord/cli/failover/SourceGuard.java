@@ -49,7 +49,7 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
      */
     public Consent admit(Predicate<String> selected, Consent consent) {
         long nowMs = call.clock().millis();
-        if (!destination.readToEnd(view -> !view.heartbeats().isEmpty() && Releases.isUpgraded(view, nowMs))) {
+        if (!destination.readToEnd(view -> Releases.isUpgraded(view, nowMs))) {
             return new Consent(consent.yes(), consent.terminal(), true, () -> {});
         }
         boolean accepted = consents.contains(TakeoverPlan.SOURCE_RUNNING);

@@ -88,6 +88,16 @@ final class SourceRunningTest {
         run(ExitCode.OK, "failover west");
     }
 
+    /** A restored state topic has no heartbeats at first. */
+    @Test
+    void aFailoverBeforeTheFirstHeartbeatIsRecordedForTheSource() {
+        List.of(1, 2).forEach(node -> cluster.state.seed(new StateRecord(new RecordKey.Heartbeat(node), null)));
+        VerbFixture.obey(cluster, StateName.STOPPED);
+        run(ExitCode.OK, "failover west --topics orders --yes");
+        run(ExitCode.OK, "failover west --topics users --yes --accept SOURCE_RUNNING");
+        assertThat(verdicts()).containsExactly("orders UNDECIDED", "users CLOSE");
+    }
+
     @Test
     void eachMirrorOfASiteIsRejectedOnItsOwn() {
         daemons(Map.of(1, 2, 2, 1));
