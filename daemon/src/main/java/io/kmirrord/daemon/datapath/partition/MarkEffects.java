@@ -28,6 +28,8 @@ final class MarkEffects {
 
     private enum Decision {
         WRITE,
+        /** One mark, whatever the gap. */
+        MARK_ONLY,
         OMIT,
         RETRY
     }
@@ -55,7 +57,7 @@ final class MarkEffects {
         // Only a first partition can be that of a state log.
         return turns.send(
                 partition,
-                () -> effect.lmo() > 0
+                () -> (effect.lmo() > 0 || effect.gap() > 0)
                                 && omits(partition, effect, partition.id().partition() == 0)
                         ? put(partition, effect, System.nanoTime() + patience.toNanos())
                         : write(partition, effect));
@@ -80,16 +82,19 @@ final class MarkEffects {
                 .exceptionally(problem -> failed(partition, Problems.unwrap(problem), last))
                 .thenCompose(decision -> switch (decision) {
                     case WRITE -> write(partition, effect);
+                    case MARK_ONLY -> writeMark(partition, effect);
                     case OMIT -> CompletableFuture.completedFuture(new Event.MarkPut(effect.id(), effect.lmo() - 1));
                     case RETRY -> retry(partition, effect, deadlineNs, last);
                 });
     }
 
     private CompletableFuture<Event> write(MirrorPartition partition, Effect.PutMark effect) {
-        return effect.gap() > 0
-                ? local.putGap(partition, effect.id(), effect.gap())
-                : local.putMark(partition, effect.id())
-                        .thenCompose(put -> withEarlierGap(partition, effect.lmo(), (Event.MarkPut) put));
+        return effect.gap() > 0 ? local.putGap(partition, effect.id(), effect.gap()) : writeMark(partition, effect);
+    }
+
+    private CompletableFuture<Event> writeMark(MirrorPartition partition, Effect.PutMark effect) {
+        return local.putMark(partition, effect.id())
+                .thenCompose(put -> withEarlierGap(partition, effect.lmo(), (Event.MarkPut) put));
     }
 
     /**
@@ -117,8 +122,11 @@ final class MarkEffects {
     private CompletableFuture<Decision> decide(
             MirrorPartition partition, Effect.PutMark effect, Response.StopFacts log) {
         long lmo = effect.lmo();
-        if (!omits(partition, effect, log.stateLog()) || log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
+        if (!omits(partition, effect, log.stateLog())) {
             return CompletableFuture.completedFuture(Decision.WRITE);
+        }
+        if (log.logEndOffset() != lmo || log.logStartOffset() >= lmo) {
+            return CompletableFuture.completedFuture(Decision.MARK_ONLY);
         }
         if (!log.replicated()) {
             return CompletableFuture.completedFuture(Decision.RETRY);
@@ -126,7 +134,7 @@ final class MarkEffects {
         // No transaction is open, so a transactional log ends with a marker, which its readers must already skip.
         return local.headerAt(partition, lmo - 1)
                 .thenApply(last -> last.stream().anyMatch(batch -> batch.isControl() && batch.producerId() >= 0)
-                        ? Decision.WRITE
+                        ? Decision.MARK_ONLY
                         : Decision.OMIT);
     }
 

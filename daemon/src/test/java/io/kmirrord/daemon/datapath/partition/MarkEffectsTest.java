@@ -146,6 +146,15 @@ final class MarkEffectsTest {
     }
 
     @Test
+    void aStateLogThatKeepsTheMarkGetsNoGap() {
+        long gap = OffsetGaps.UNKNOWN_RATE;
+        assertThat(putWithGap(gap, new Response.StopFacts(LMO, LMO, true, true, false, Response.Marks.NONE)))
+                .isEqualTo(LMO);
+        lastBatch.putShort(ATTRIBUTES, (short) 0x30).putLong(PRODUCER_ID, 7);
+        assertThat(putWithGap(gap, STATE_LOG)).isEqualTo(LMO);
+    }
+
+    @Test
     void anOmissionWaitsForTheReplicas() {
         assertThat(put(LAGGING, STATE_LOG)).isEqualTo(OMITTED);
         assertThat(responses).isEmpty();
