@@ -57,6 +57,7 @@ final class EachSetIT {
         commit(source, "shop", "first", STOCK);
         commitOffset(source, "forwarder", CLICKS, 1);
         commitOffset(source, "auditor", STOCK, 1);
+        commitOffset(source, "restocker", STOCK, 0);
         sites.run(
                 ExitCode.OK,
                 "west create east --source east --topics clicks,debits,credits,stock --set replication.factor=3");
@@ -71,8 +72,10 @@ final class EachSetIT {
         commit(source, "bank", "torn", DEBITS, CREDITS);
         write(source, DEBITS, 60, "forwarded two");
         commitOffset(source, "forwarder", CLICKS, 2);
+        commitOffset(source, "restocker", STOCK, 1);
         awaitEnd(standby, DEBITS, 7);
         eventually(() -> assertThat(offset(standby, "forwarder", CLICKS)).isEqualTo(2));
+        eventually(() -> assertThat(offset(standby, "restocker", STOCK)).isEqualTo(1));
         source.cluster().nodes().forEach(KafkaNode::kill);
 
         try (KafkaConsumer<String, String> auditor = consumer(standby, Map.of("group.id", "auditor"))) {
@@ -101,6 +104,9 @@ final class EachSetIT {
         assertThat(sites.output("west describe east --topics stock -o json")).doesNotContain("STOPPED");
 
         sites.run(ExitCode.OK, "west failover east --yes --accept TORN_TRANSACTIONS");
+        assertThat(offset(standby, "restocker", STOCK))
+                .as("a set that opens later has no newer offset either")
+                .isZero();
         write(standby, STOCK, 60, "new");
         assertThat(committedUpTo(standby, STOCK, "new")).containsExactly("first", "new");
     }

@@ -21,12 +21,18 @@ import java.util.stream.Collectors;
  * The reasons for which a set that has a recovery point is not rewound without the operator's consent. Pure.
  *
  * @param lastRoundMs wall clock time of the journal's last round
+ * @param nowMs wall clock time
  * @param limitsMs the RPO limit of each topic that has one
  * @param linked the sets that transactions form among all topics of the mirror; none if a part of a set may fail over
  * @param takenOver the topics that a failover or a drill has stopped
  */
 record SetRules(
-        Scope scope, long lastRoundMs, Map<String, Long> limitsMs, List<List<String>> linked, Set<String> takenOver) {
+        Scope scope,
+        long lastRoundMs,
+        long nowMs,
+        Map<String, Long> limitsMs,
+        List<List<String>> linked,
+        Set<String> takenOver) {
     /** Returns the sets with their final status. */
     List<TopicSet> judge(List<TopicSet> sets) {
         Set<String> surveyed =
@@ -84,12 +90,14 @@ record SetRules(
         return Optional.empty();
     }
 
+    /** An unreachable source can accept writes for a whole period of the limit after the last round, so a point counts by its age. */
     private TopicSet withinLimits(TopicSet set) {
         if (set.status() != RecoverySets.Status.READY || set.truncatedOffsets() == 0) {
             return set;
         }
         return set.topics().stream()
-                .filter(topic -> Math.max(0, lastRoundMs - set.atMs()) >= limitsMs.getOrDefault(topic, Long.MAX_VALUE))
+                .filter(topic -> Math.max(0, Math.max(nowMs, lastRoundMs) - set.atMs())
+                        >= limitsMs.getOrDefault(topic, Long.MAX_VALUE))
                 .findFirst()
                 .map(topic -> new TopicSet(
                         RecoverySets.Status.NEEDS_CONFIRMATION,

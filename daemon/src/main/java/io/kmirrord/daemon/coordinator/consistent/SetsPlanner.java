@@ -69,10 +69,15 @@ record SetsPlanner(
     private Result plan(Scope scope, List<List<String>> storedSets, String unordered) throws NoRecoveryPoint {
         Set<String> open =
                 storedSets.stream().flatMap(List::stream).filter(wanted).collect(Collectors.toCollection(HashSet::new));
-        // The command opens the selected topics outside these sets, at the latest after the response.
+        // The command opens the selected topics outside these sets, and a set that a failover leaves closed opens with
+        // a later consent.
+        // Without a source, every topic will open with the offsets that it has now. Otherwise the sync still owns them.
+        boolean lost = !supervisor.isRecording();
+        boolean failsOver = request.sets() == ScopedFailover.Sets.EACH_WHOLE;
         Set<String> opens = scope.topics().values().stream()
                 .filter(topic -> topic.state() == Desired.STOPPED
-                        || (wanted.test(topic.topic()) && !open.contains(topic.topic())))
+                        || (failsOver && lost)
+                        || (wanted.test(topic.topic()) && (failsOver || !open.contains(topic.topic()))))
                 .map(DesiredTopic::topic)
                 .collect(Collectors.toSet());
         Map<String, Long> limitsMs = new HashMap<>();
@@ -149,7 +154,12 @@ record SetsPlanner(
                 .map(topic -> topic.desired().topic())
                 .collect(Collectors.toSet());
         return new SetRules(
-                scope, survey.newest().map(outline -> outline.last().lastMs()).orElse(0L), limitsMs, linked, takenOver);
+                scope,
+                survey.newest().map(outline -> outline.last().lastMs()).orElse(0L),
+                calls.nowMs(),
+                limitsMs,
+                linked,
+                takenOver);
     }
 
     /** Returns the ranges of the sets that need a confirmation. */

@@ -35,6 +35,8 @@ final class SetRulesTest {
     private final States states = new States(topic);
     private final Set<String> takenOver = new HashSet<>();
 
+    private long nowMs = LAST_ROUND_MS;
+
     SetRulesTest() {
         states.configure(
                 "m",
@@ -50,7 +52,7 @@ final class SetRulesTest {
 
     private TopicSet judge(long ageMs, long truncated, Map<String, Long> limitsMs, List<List<String>> linked) {
         Scope scope = topic.ask(view -> Scope.read(view, "m")).orElseThrow();
-        return new SetRules(scope, LAST_ROUND_MS, limitsMs, linked, takenOver)
+        return new SetRules(scope, LAST_ROUND_MS, nowMs, limitsMs, linked, takenOver)
                 .judge(List.of(
                         new TopicSet(Status.READY, List.of("a"), List.of(), LAST_ROUND_MS - ageMs, truncated, "")))
                 .getFirst();
@@ -68,6 +70,14 @@ final class SetRulesTest {
                 .isEqualTo(status);
         assertThat(judge(ageMs, truncated, Map.of("b", limitMs), List.of()).status())
                 .isEqualTo(Status.READY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 10, READY", "1000, 10, NEEDS_CONFIRMATION", "600000, 10, NEEDS_CONFIRMATION", "600000, 0, READY"})
+    void theSourceCanHaveAcceptedWritesSinceTheLastRound(long outageMs, long truncated, Status status) {
+        nowMs += outageMs;
+        assertThat(judge(4_000, truncated, Map.of("a", 5_000L), List.of()).status())
+                .isEqualTo(status);
     }
 
     @Test
