@@ -237,7 +237,7 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
 
     /** Decides from the source's metadata, or from the failure of its request. */
     static Verdict verdict(@Nullable ClusterMetadata metadata, @Nullable Throwable problem) {
-        boolean responded = metadata != null ? hasAllLeaders(metadata) : problem != null && isRejection(problem);
+        boolean responded = metadata != null ? !isLeaderless(metadata) : problem != null && isRejection(problem);
         return responded ? Verdict.RESPONDED : Verdict.CLOSE;
     }
 
@@ -249,10 +249,15 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
                         || (wire.category() == ErrorCategory.FATAL && wire.error() != Errors.NONE));
     }
 
-    private static boolean hasAllLeaders(ClusterMetadata metadata) {
-        return metadata.topics().stream()
+    /**
+     * With one leader left, the daemons kept fetching and applications may still write. The topics share the verdict, because closing only
+     * some would break those applications too.
+     */
+    private static boolean isLeaderless(ClusterMetadata metadata) {
+        List<ClusterMetadata.Partition> partitions = metadata.topics().stream()
                 .flatMap(one -> one.partitions().stream())
-                .allMatch(partition -> partition.leaderId() >= 0);
+                .toList();
+        return !partitions.isEmpty() && partitions.stream().allMatch(partition -> partition.leaderId() < 0);
     }
 
     @Override
