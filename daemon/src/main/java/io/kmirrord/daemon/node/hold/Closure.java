@@ -59,10 +59,15 @@ sealed interface Closure {
             // The daemon that started to close the topic may have died.
             return hold.isPending() ? close(hold, hold) : new Keep();
         }
-        // A released hold of this failover, or of a later command, is the operator's decision.
-        return takeover != null && takenOver && (hold == null || hold.attempt() < takeover.atMs())
-                ? new Warn()
-                : new Keep();
+        // Another command's higher attempt may come from a fast clock, so it must not hide the failover. It may also
+        // have
+        // replaced the hold that the operator released, so the topic is not closed.
+        return takeover != null && takenOver && !isReopened(takeover, hold) ? new Warn() : new Keep();
+    }
+
+    /** Returns whether a released hold is that of this failover, which makes the open topic the operator's decision. */
+    private static boolean isReopened(Takeover takeover, @Nullable Hold released) {
+        return released != null && released.isOfFailover() && released.attempt() == takeover.atMs();
     }
 
     /** Returns whether every partition of a fenced topic is open. */

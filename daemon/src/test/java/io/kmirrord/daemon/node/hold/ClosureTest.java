@@ -103,11 +103,29 @@ final class ClosureTest {
                 new Case("interrupted before the commit", FAILED_OVER, null, HOLD.at(Hold.Step.CLOSED), write(HOLD)),
                 new Case("reopened by the operator", FAILED_OVER, null, HOLD.at(Hold.Step.RELEASED), KEEP),
                 new Case(
-                        "a switchover was aborted afterwards",
+                        "a switchover was aborted afterwards, or before with a fast clock",
                         FAILED_OVER,
                         null,
                         switchover(600, Hold.Step.RELEASED),
+                        WARN),
+                new Case(
+                        "the same at the failover's time",
+                        FAILED_OVER,
+                        null,
+                        switchover(500, Hold.Step.RELEASED),
+                        WARN),
+                new Case(
+                        "the same, opened since",
+                        FAILED_OVER,
+                        fence(Phase.STOPPED, 80),
+                        switchover(600, Hold.Step.RELEASED),
                         KEEP),
+                new Case(
+                        "another standby's failover with a fast clock was released",
+                        FAILED_OVER,
+                        null,
+                        Hold.ofFailover(600, "west", "north-id").at(Hold.Step.RELEASED),
+                        WARN),
                 new Case(
                         "a switchover was aborted before",
                         FAILED_OVER,
