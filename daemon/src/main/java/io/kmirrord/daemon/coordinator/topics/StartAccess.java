@@ -128,20 +128,25 @@ record StartAccess(Optional<TopicAccess> compared, Map<String, String> unknown, 
                         .orElse(first);
     }
 
-    /** Returns whether the start is that of a failback or switchover, which also creates the topics that the active cluster has added. */
+    /**
+     * Returns whether the start is that of a failback or switchover, which also creates the topics that the active cluster has added, and
+     * those that were deleted on this cluster.
+     */
     private static boolean reverses(MirrorCalls calls, StartPlan plan, boolean ahead) {
-        Map<String, UUID> existing = new HashMap<>();
-        plan.start().forEach(topic -> existing.put(topic.name(), topic.id()));
-        plan.create().forEach(topic -> existing.remove(topic.name()));
+        Map<String, UUID> started = new HashMap<>();
+        plan.start().forEach(topic -> started.put(topic.name(), topic.id()));
+        boolean anyExists = !names(plan.create()).containsAll(started.keySet());
         try {
-            return !existing.isEmpty()
-                    && (ahead || !calls.source().formerMirrors(existing).isEmpty());
+            return (ahead && anyExists)
+                    || !calls.source().formerMirrors(started).isEmpty();
         } catch (NoAnswerException e) {
+            // A secured source often withholds its state topic, which must not replace the consent for a first start.
             LOG.warn(
-                    "mirror {}: the start counts as a failback, because the source's mirrors are unknown: {}",
+                    "mirror {}: the start counts as a {}, because the source's mirrors are unknown: {}",
                     calls.mirror(),
+                    anyExists ? "failback" : "first start",
                     e.getMessage());
-            return true;
+            return anyExists;
         }
     }
 

@@ -15,6 +15,7 @@ import io.kmirrord.daemon.coordinator.job.SourceCalls;
 import io.kmirrord.daemon.coordinator.job.SourceTopics;
 import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
 import io.kmirrord.daemon.fake.FakeAcls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.settings.AclSettings;
 import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.FormerMirror;
@@ -33,6 +34,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -177,11 +180,7 @@ final class TopicAccessTest {
         assertThat(outcome.done()).as(outcome.message()).isTrue();
     }
 
-    @Test
-    void aFailbackAndItsCheckAlsoCreateATopicThatTheyCannotRestrict() {
-        site.acls.refuse(NO_AUTHORIZER);
-        site.source.topic("old", new UUID(2, 2), 1);
-        site.destination.topic("old", new UUID(2, 2), 1);
+    private StartAccess require(boolean ahead, Supplier<Set<String>> formerlyMirrored) {
         MirrorCalls calls = site.calls();
         MirrorFacts facts = site.states.facts("m");
         DaemonRequest.StartRequest request = new DaemonRequest.StartRequest(
@@ -200,17 +199,41 @@ final class TopicAccessTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {SourceAccess.class},
                 (_, method, arguments) -> method.getName().equals("formerMirrors")
-                        ? Map.of("old", former)
+                        ? formerlyMirrored.get().stream()
+                                .filter(((Map<?, ?>) arguments[1])::containsKey)
+                                .collect(Collectors.toMap(topic -> topic, _ -> former))
                         : method.invoke(site.source, arguments));
         MirrorCalls failback = new MirrorCalls(
                 calls.parts(), calls.state(), new SourceCalls(reversed, calls.state()), calls.heartbeats());
+        return StartAccess.require(failback, facts, plan, false, ahead);
+    }
 
-        assertThat(StartAccess.require(failback, facts, plan, false, false).accepted())
-                .isTrue();
-        assertThat(StartAccess.require(calls, facts, plan, false, true).accepted())
-                .isTrue();
-        assertThatThrownBy(() -> StartAccess.require(calls, facts, plan, false, false))
-                .hasMessageContaining("topic 'a'");
+    private static Set<String> unreadable() {
+        throw new NoAnswerException("the source's state topic cannot be read");
+    }
+
+    @Test
+    void aFailbackAndItsCheckAlsoCreateATopicThatTheyCannotRestrict() {
+        site.acls.refuse(NO_AUTHORIZER);
+        site.source.topic("old", new UUID(2, 2), 1);
+        site.destination.topic("old", new UUID(2, 2), 1);
+
+        assertThat(require(false, () -> Set.of("old")).accepted()).isTrue();
+        assertThat(require(false, TopicAccessTest::unreadable).accepted()).isTrue();
+        assertThat(require(true, Set::of).accepted()).isTrue();
+        assertThatThrownBy(() -> require(false, Set::of)).hasMessageContaining("topic 'a'");
+    }
+
+    @Test
+    void aFailbackAndItsCheckRecreateTheirOnlyTopicButAFirstStartIsRejected() {
+        site.acls.refuse(NO_AUTHORIZER);
+
+        for (boolean ahead : List.of(false, true)) {
+            assertThat(require(ahead, () -> Set.of("a")).accepted()).isTrue();
+            assertThatThrownBy(() -> require(ahead, Set::of)).hasMessageContaining("topic 'a'");
+            assertThatThrownBy(() -> require(ahead, TopicAccessTest::unreadable))
+                    .hasMessageContaining("topic 'a'");
+        }
     }
 
     @Test
