@@ -227,6 +227,17 @@ final class AclPlanTest {
                 .containsExactly("added");
     }
 
+    /** Without the DENY, the ALLOW would let that principal write on the destination. */
+    @Test
+    void aDenyOfWriteIsSyncedOnlyForANamedPrincipal() {
+        AclBinding allow = acl(ResourceType.TOPIC, "a", "User:*", AclOperation.WRITE, AclPermissionType.ALLOW);
+        AclBinding deny = acl(ResourceType.TOPIC, "a", "User:b", AclOperation.WRITE, AclPermissionType.DENY);
+
+        assertThat(blocked(allow, deny)).containsExactly("added", "added");
+        assertThat(blocked(acl(ResourceType.TOPIC, "a", "User:*", AclOperation.WRITE, AclPermissionType.DENY)))
+                .containsExactly("DENY_EVERYONE");
+    }
+
     private static AclBinding deny(ResourceType type, PatternType pattern, String name) {
         return new AclBinding(
                 new ResourcePattern(type, name, pattern),
