@@ -132,9 +132,10 @@ final class SourceRunningTest {
     }
 
     @Test
-    void aSourceThatOnlyOneHostHasLostIsNotClosed() {
+    void aSourceThatOnlyOneHostHasLostNeedsNoConfirmationAndIsNotClosed() {
         daemons(Map.of(1, -1, 2, 2));
-        run(ExitCode.OK, "failover west --yes");
+        cluster.type(null);
+        run(ExitCode.OK, "failover west");
         assertThat(verdicts()).containsExactly("orders RESPONDED", "users RESPONDED");
     }
 

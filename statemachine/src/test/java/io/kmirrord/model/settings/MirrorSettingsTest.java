@@ -251,6 +251,18 @@ final class MirrorSettingsTest {
         assertThat(Names.isInternal("__consumer_offsets")).isTrue();
     }
 
+    @Test
+    void onlyUnknownTopicsWithTwoUnderscoresAreLeftBehind() {
+        assertThat(List.of("__", "__audit", "__consumer_offsets_backup", "__strimzi_store_topic"))
+                .allMatch(Names::isLeftBehind);
+        assertThat(List.of("__consumer_offsets", "__transaction_state", "__share_group_state", "__mirror_journal.west"))
+                .allMatch(Names::isInternal)
+                .noneMatch(Names::isLeftBehind);
+        assertThat(List.of("orders", "_schemas", "__debezium-heartbeat.shop", "__connect-offsets"))
+                .noneMatch(Names::isInternal)
+                .noneMatch(Names::isLeftBehind);
+    }
+
     /** A record of the state topic may contain a megabyte of keys, and daemons read it repeatedly. */
     @Test
     void manyUnknownKeysAreCheckedCheaplyAndOnlySomeAreReported() {

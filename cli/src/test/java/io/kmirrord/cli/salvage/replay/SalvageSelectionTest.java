@@ -136,6 +136,16 @@ final class SalvageSelectionTest {
         assertThat(selection(LATER_DRILL).named("rewind", rewind).range()).isEmpty();
     }
 
+    @Test
+    void theSalvageOfAnUncleanElectionIsReplayedByItsIdAndInFull() {
+        RecordValue.Salvage unclean = salvage(200, 3 * BLOCK, SalvageReason.ULE_RECOVERY, 40);
+
+        for (SalvageSelection selection : List.of(selection(FAILOVER), selection(FAILOVER, 200L))) {
+            assertThat(selection.named("id", unclean).range()).contains(LostRange.startingAt(40));
+        }
+        assertThat(selection(FAILOVER).byDefault(Map.of("id", unclean))).isEmpty();
+    }
+
     private static ClusterRoles stopped(int replicatedBelow, int opened) {
         return new ClusterRoles(
                 Map.of(),
