@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ public final class FakeTopics implements SourceAccess {
     private int positionRequests;
     private List<UnfinishedSwitchover> switchovers = List.of();
     private List<MirroredTopic> opposite = List.of();
+    private final Map<String, Supplier<List<MirroredTopic>>> otherSources = new TreeMap<>();
     private Set<UUID> drilled = Set.of();
     private Optional<SourceSite> site = Optional.empty();
     private Set<Integer> brokers = Set.of();
@@ -152,10 +154,15 @@ public final class FakeTopics implements SourceAccess {
         opposite = topics;
     }
 
+    /** Gives one mirror another source, whose response may throw. */
+    public synchronized void mirrorBack(String mirror, Supplier<List<MirroredTopic>> response) {
+        otherSources.put(mirror, response);
+    }
+
     @Override
     public synchronized List<MirroredTopic> opposite(String mirror) {
         failIfSet();
-        return opposite;
+        return otherSources.getOrDefault(mirror, () -> opposite).get();
     }
 
     /** Sets the position that the source reports for its own mirrors of this cluster, for every partition. */

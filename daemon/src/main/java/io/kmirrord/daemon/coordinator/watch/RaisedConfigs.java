@@ -12,6 +12,7 @@ import io.kmirrord.model.stage.MirroredTopic;
 import io.kmirrord.model.stage.MirroredTopics;
 import io.kmirrord.model.view.CleanerConfigs;
 import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.Releases;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.StateView;
@@ -19,6 +20,7 @@ import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.model.view.TombstoneHistory;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -52,6 +55,9 @@ public final class RaisedConfigs {
     /** By mirror of this cluster, what its source replicates from this cluster. */
     private final Map<String, CompletableFuture<List<MirroredTopic>>> standbys = new HashMap<>();
 
+    /** By mirror, the last successful response, which shows whether a source that is now unreachable is a standby. */
+    private final Map<String, Map<UUID, MirroredTopic>> lastRead = new HashMap<>();
+
     private record Stop(DesiredTopic desired, TombstoneHistory history, TombstoneHistory.AfterStop stop) {}
 
     public RaisedConfigs(MirrorCalls calls) {
@@ -63,6 +69,7 @@ public final class RaisedConfigs {
         Map<String, Stop> stops = await(() -> calls.state().topic().read(this::unsettled));
         if (stops.isEmpty()) {
             standbys.clear();
+            lastRead.clear();
         } else if (hasResponses()) {
             Map<String, Map<UUID, MirroredTopic>> read = new HashMap<>();
             standbys.forEach((mirror, response) -> {
@@ -71,10 +78,15 @@ public final class RaisedConfigs {
                 }
             });
             standbys.clear();
+            List<String> mirrors = await(() -> calls.state().topic().read(StateView::mirrors));
+            lastRead.putAll(read);
+            lastRead.keySet().retainAll(mirrors);
+            mirrors.stream()
+                    .filter(mirror -> !read.containsKey(mirror))
+                    .forEach(mirror -> stops.values().removeIf(followedBy(mirror)));
             settle(stops, read);
-            await(() -> calls.state().topic().read(StateView::mirrors))
-                    .forEach(mirror -> standbys.put(
-                            mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
+            mirrors.forEach(mirror -> standbys.put(
+                    mirror, Calls.start(() -> calls.parts().source().opposite(mirror))));
         }
         return calls.parts().timing().discovery();
     }
@@ -96,6 +108,33 @@ public final class RaisedConfigs {
             }
         });
         return found.isEmpty() || Releases.isUpgraded(view, calls.nowMs()) ? found : Map.of();
+    }
+
+    /**
+     * Selects the topics for which an unreachable source may be a standby. If it has not responded since this coordinator started, its
+     * mirror on this cluster decides, so deleting that mirror retires it.
+     */
+    private Predicate<Stop> followedBy(String mirror) {
+        Map<UUID, MirroredTopic> last = lastRead.get(mirror);
+        if (last != null) {
+            return stop -> Optional.ofNullable(last.get(stop.desired().topicId()))
+                    .filter(MirroredTopic::isFollowing)
+                    .isPresent();
+        }
+        return await(() -> calls.state().topic().read(view -> namedBy(view, mirror)));
+    }
+
+    private static Predicate<Stop> namedBy(StateView view, String mirror) {
+        Set<String> own = Set.copyOf(view.topics(mirror).keySet());
+        Optional<RecordValue.Mirror> definition = view.mirror(mirror);
+        TopicPatterns includes =
+                TopicPatterns.parse(definition.map(RecordValue.Mirror::includes).orElse(List.of()));
+        TopicPatterns excludes =
+                TopicPatterns.parse(definition.map(RecordValue.Mirror::excludes).orElse(List.of()));
+        return stop -> {
+            String topic = stop.desired().topic();
+            return own.contains(topic) || (includes.matches(topic) && !excludes.matches(topic));
+        };
     }
 
     private void settle(Map<String, Stop> stops, Map<String, Map<UUID, MirroredTopic>> read) {

@@ -7,9 +7,11 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.States;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.RecordedStates;
+import io.kmirrord.model.stage.MirroredTopic;
 import io.kmirrord.model.stage.MirroredTopics;
 import io.kmirrord.model.view.CleanerConfigs;
 import io.kmirrord.model.view.RecordKey;
+import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.TombstoneHistory;
 import io.kmirrord.statemachine.Desired;
@@ -51,7 +53,7 @@ final class RaisedConfigsTest {
         site.close();
     }
 
-    private Map<String, String> afterContacts(long... contactMs) {
+    private static List<MirroredTopic> standby(long... contactMs) {
         FakeStateTopic onSource = new FakeStateTopic();
         States states = new States(onSource);
         states.mirror("back", "here", List.of("table"), List.of());
@@ -60,7 +62,17 @@ final class RaisedConfigsTest {
             StateRecord state = RecordedStates.caughtUp("back", "table", ID, partition, 9, contactMs[partition]);
             onSource.put(state.key(), state.value());
         }
-        site.source.mirrorBack(onSource.ask(view -> MirroredTopics.from(view, "here")));
+        return onSource.ask(view -> MirroredTopics.from(view, "here"));
+    }
+
+    private void northIsDown() {
+        site.source.mirrorBack("north", () -> {
+            throw new IllegalStateException("unreachable");
+        });
+    }
+
+    private Map<String, String> afterContacts(long... contactMs) {
+        site.source.mirrorBack(standby(contactMs));
         runAndAwaitResponses();
         runAndAwaitResponses();
         return site.configs.own("table");
@@ -77,6 +89,44 @@ final class RaisedConfigsTest {
                 .isEqualTo(Map.of(RATIO, "0.2", TombstoneHistory.RETENTION, "999999999999"));
         site.configs.set("table", RATIO, "1");
         assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "1");
+    }
+
+    @Test
+    void aSecondStandbyIsAwaitedWhileItIsUnreachable() {
+        site.states.mirror("north", "north", List.of("other"), List.of());
+        site.source.mirrorBack("north", () -> standby(NOW_MS, 0));
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "1");
+        northIsDown();
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "1");
+        site.source.mirrorBack("north", () -> standby(NOW_MS, NOW_MS));
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "0.2");
+    }
+
+    @Test
+    void aSourceThatNeverRespondedIsAwaitedUntilItsMirrorOfTheTopicIsDeleted() {
+        site.states.mirror("north", "north", List.of("tab.*"), List.of());
+        northIsDown();
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "1");
+        site.topic.put(
+                new RecordKey.Mirror("north", 2, "op"),
+                new RecordValue.Mirror(Map.of(), List.of(), List.of(), "north", 1, true, 0));
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "0.2");
+    }
+
+    @Test
+    void aStandbyThatWasRetiredBeforeItsOutageIsNotAwaited() {
+        site.states.mirror("north", "north", List.of("table"), List.of());
+        site.source.mirrorBack("north", List::of);
+        assertThat(afterContacts(NOW_MS, 0)).containsEntry(RATIO, "1");
+        northIsDown();
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "0.2");
+    }
+
+    @Test
+    void anUnreachableSourceOfOtherTopicsIsNotAwaited() {
+        site.states.mirror("north", "north", List.of(".*"), List.of("table"));
+        northIsDown();
+        assertThat(afterContacts(NOW_MS, NOW_MS)).containsEntry(RATIO, "0.2");
     }
 
     @ParameterizedTest
