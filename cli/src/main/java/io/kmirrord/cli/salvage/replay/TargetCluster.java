@@ -146,16 +146,8 @@ final class TargetCluster implements AutoCloseable {
         return retrying(() -> {
             ListOffsetsResponseData.ListOffsetsPartitionResponse latest =
                     listOffset(partition, ListOffsetsRequest.LATEST_TIMESTAMP);
-            OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData();
-            request.topics()
-                    .add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
-                            .setTopic(partition.topic())
-                            .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition()
-                                    .setPartition(partition.partition())
-                                    .setCurrentLeaderEpoch(latest.leaderEpoch())
-                                    .setLeaderEpoch(latest.leaderEpoch()))));
             OffsetForLeaderEpochResponseData.EpochEndOffset end = ((OffsetsForLeaderEpochResponse)
-                            send(partition, OffsetsForLeaderEpochRequest.Builder.forConsumer(request.topics())))
+                            send(partition, epochEndRequest(partition, latest.leaderEpoch())))
                     .data()
                     .topics()
                     .iterator()
@@ -167,15 +159,30 @@ final class TargetCluster implements AutoCloseable {
         });
     }
 
-    private ListOffsetsResponseData.ListOffsetsPartitionResponse listOffset(TopicPartition partition, long timestamp) {
-        ListOffsetsRequest.Builder request = ListOffsetsRequest.Builder.forConsumer(
-                        false, IsolationLevel.READ_UNCOMMITTED)
+    static OffsetsForLeaderEpochRequest.Builder epochEndRequest(TopicPartition partition, int epoch) {
+        OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData();
+        request.topics()
+                .add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
+                        .setTopic(partition.topic())
+                        .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition()
+                                .setPartition(partition.partition())
+                                .setCurrentLeaderEpoch(epoch)
+                                .setLeaderEpoch(epoch))));
+        return OffsetsForLeaderEpochRequest.Builder.forConsumer(request.topics());
+    }
+
+    static ListOffsetsRequest.Builder offsetRequest(TopicPartition partition, long timestamp) {
+        return ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
                 .setTargetTimes(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
                         .setName(partition.topic())
                         .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
                                 .setPartitionIndex(partition.partition())
                                 .setTimestamp(timestamp)))));
-        ListOffsetsResponseData.ListOffsetsPartitionResponse response = ((ListOffsetsResponse) send(partition, request))
+    }
+
+    private ListOffsetsResponseData.ListOffsetsPartitionResponse listOffset(TopicPartition partition, long timestamp) {
+        ListOffsetsResponseData.ListOffsetsPartitionResponse response = ((ListOffsetsResponse)
+                        send(partition, offsetRequest(partition, timestamp)))
                 .topics()
                 .getFirst()
                 .partitions()
