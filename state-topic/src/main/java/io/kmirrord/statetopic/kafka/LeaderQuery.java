@@ -39,15 +39,22 @@ public record LeaderQuery(Map<String, Object> client, String resource) {
      * @throws org.apache.kafka.common.KafkaException if the client's properties cannot be used
      */
     public Map<TopicPartition, Boolean> send(Collection<Node> brokers, Set<TopicPartition> partitions, Duration limit) {
+        return send(
+                brokers,
+                partitions,
+                partitions.stream().map(TopicPartition::topic).distinct().toList(),
+                limit);
+    }
+
+    /** As {@link #send(Collection, Set, Duration)}, for a query whose config keys are not the names of the topics. */
+    public Map<TopicPartition, Boolean> send(
+            Collection<Node> brokers, Set<TopicPartition> partitions, List<String> keys, Duration limit) {
         DescribeConfigsRequestData query = new DescribeConfigsRequestData();
         query.resources()
                 .add(new DescribeConfigsResource()
                         .setResourceType(ConfigResource.Type.TOPIC.id())
                         .setResourceName(resource)
-                        .setConfigurationKeys(partitions.stream()
-                                .map(TopicPartition::topic)
-                                .distinct()
-                                .toList()));
+                        .setConfigurationKeys(keys));
         Map<String, TopicPartition> missing =
                 new HashMap<>(partitions.stream().collect(Collectors.toMap(TopicPartition::toString, one -> one)));
         Map<TopicPartition, Boolean> found = new HashMap<>();

@@ -3,6 +3,7 @@ package io.kmirrord.cli.base.cluster;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.bridge.wire.TransactionQuery;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.statetopic.StateTopicConfig;
@@ -213,7 +214,17 @@ final class AdminTopics implements TopicLookup {
                         found.put(partition, new LogOffsets(start, end, first));
                     }
                 });
-        return TimeoutMarkers.without(client, found);
+        return TimeoutMarkers.without(found, this::onlyMarkers);
+    }
+
+    private Map<TopicPartition, Boolean> onlyMarkers(Set<TopicPartition> partitions, List<String> keys) {
+        try {
+            return new LeaderQuery(client, MarkerQuery.RESOURCE)
+                    .send(cluster.within(SHORT).brokers(), partitions, keys, SHORT);
+        } catch (CliException | KafkaException e) {
+            LOG.warn("transaction markers count as writes, because the brokers cannot be queried: {}", e.getMessage());
+            return Map.of();
+        }
     }
 
     private Map<TopicPartition, Long> lookUp(

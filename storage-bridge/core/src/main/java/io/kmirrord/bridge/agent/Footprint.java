@@ -7,6 +7,7 @@ import io.kmirrord.bridge.link.Feature;
 import io.kmirrord.bridge.link.Hook;
 import io.kmirrord.bridge.wire.AccessQuery;
 import io.kmirrord.bridge.wire.LowDisk;
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.bridge.wire.TransactionQuery;
 import java.io.PrintStream;
 import java.util.Comparator;
@@ -45,6 +46,12 @@ final class Footprint {
                     "Reports which mirror partitions have a transactional producer. Requires DESCRIBE on the cluster.",
                     "No.",
                     "The readiness report lists every producer instead."),
+            new Entry(
+                    "DescribeConfigs for `" + MarkerQuery.RESOURCE + "`",
+                    Feature.CORE,
+                    "Reports whether only transaction markers follow an offset. Requires DESCRIBE on the cluster.",
+                    "Reads topics that a failback would make mirror topics.",
+                    "A failback counts the markers as writes."),
             new Entry(
                     "DescribeConfigs for `" + AccessQuery.RESOURCE + "`",
                     Feature.CORE,

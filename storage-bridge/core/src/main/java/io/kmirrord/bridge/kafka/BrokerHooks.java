@@ -134,6 +134,7 @@ public final class BrokerHooks implements HookTarget {
                 || confirms((KafkaApis) apis, request)
                 || disks.serves((KafkaApis) apis, request)
                 || AccessQueries.serves(node, (KafkaApis) apis, request)
+                || MarkerQueries.serves(node, (KafkaApis) apis, request)
                 || TransactionQueries.serves(node, (KafkaApis) apis, request)
                 || TruncationQueries.serves(node, (KafkaApis) apis, request);
     }
