@@ -152,16 +152,29 @@ record Advice(
         site.installed().forEach(cluster -> update(cluster, rerun).ifPresent(steps::add));
         String mirrorctl = "mirrorctl --cluster " + site.destination().name() + " ";
         String mirror = site.source().name();
-        if (rerun.needsApply()
-                && !rerun.changed(layout.out().resolve(Layout.MIRRORS)).isEmpty()) {
-            steps.add(step("Change the mirror.", mirrorctl + "apply -f " + layout.word(Layout.MIRRORS)));
-        }
+        definition(rerun, mirrorctl + "apply -f " + layout.word(Layout.MIRRORS)).ifPresent(steps::add);
         if (!rerun.unstarted().isEmpty()) {
             // Without the option, the command would also select topics that were stopped.
             String topics = Commands.word(String.join(",", rerun.unstarted()));
             steps.add(step("Start the new topics.", mirrorctl + "start " + mirror + " --topics " + topics));
         }
         return steps;
+    }
+
+    /** What only the mirror has can be the operator's newer choice, so that alone lists no command. */
+    private Optional<Step> definition(Rerun rerun, String apply) {
+        boolean changed = rerun.needsApply()
+                && !rerun.changed(layout.out().resolve(Layout.MIRRORS)).isEmpty();
+        if (changed || !rerun.unapplied().isEmpty()) {
+            List<String> details = new ArrayList<>();
+            rerun.unapplied().forEach(setting -> details.add("sets " + setting));
+            rerun.surplus().forEach(entry -> details.add("removes " + entry));
+            return Optional.of(new Step("Change the mirror.", details, List.of(apply)));
+        }
+        String text = "The mirror has more than " + Layout.MIRRORS
+                + ". Keep it with --set or --topics, or remove it with `" + apply + "`.";
+        return Optional.of(new Step(text, rerun.surplus(), List.of()))
+                .filter(step -> !step.details().isEmpty());
     }
 
     /** Where everyone may be allowed, the script names the cluster's ACLs, so it also changes because it has run. */

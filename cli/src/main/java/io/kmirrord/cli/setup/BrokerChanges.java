@@ -5,6 +5,7 @@ import io.kmirrord.model.brokers.BrokerComparison;
 import io.kmirrord.model.brokers.BrokerConfig;
 import io.kmirrord.model.brokers.BrokerDifference;
 import io.kmirrord.model.brokers.BrokerKeys;
+import io.kmirrord.model.settings.Precaution;
 import io.kmirrord.model.settings.Printable;
 import io.kmirrord.statetopic.kafka.ClientSettings;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 record BrokerChanges(Map<String, String> properties, Map<String, String> pending, List<String> advice) {
     static final String FILE = "server.properties";
 
-    private static final String AUTO_CREATE = "auto.create.topics.enable";
+    static final String AUTO_CREATE = "auto.create.topics.enable";
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String TRANSACTION_TIMEOUT = "transaction.max.timeout.ms";
 
@@ -34,27 +35,30 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
      * Compares a cluster with the peer whose applications it would take over.
      *
      * @param earlier the properties in the file of the previous run
+     * @param dismissed the keys that get neither a line nor advice
      */
-    static BrokerChanges of(ClusterFacts cluster, ClusterFacts peer, Map<String, String> earlier) {
+    static BrokerChanges of(
+            ClusterFacts cluster, ClusterFacts peer, Map<String, String> earlier, Dismissals dismissed) {
         Map<String, String> properties = new TreeMap<>(earlier);
+        properties.keySet().removeIf(dismissed::hasKey);
         properties.entrySet().removeIf(line -> !isHarmless(cluster, line.getKey(), line.getValue()));
         properties.entrySet().removeIf(line -> exceedsBound(cluster, line, properties));
         List<String> advice = new ArrayList<>();
         earlier.keySet().stream()
-                .filter(key -> !properties.containsKey(key) && isCompared(key))
+                .filter(key -> !properties.containsKey(key) && isCompared(key) && !dismissed.hasKey(key))
                 .forEach(key -> advice.add(Printable.line(key) + " is in an earlier " + FILE
                         + ", but setup leaves that key to you. If that line was appended, check that it replaced no value of "
                         + cluster.name() + "'s own"));
-        if (isDefault(cluster, AUTO_CREATE)) {
+        if (isDefault(cluster, AUTO_CREATE) && !dismissed.hasKey(AUTO_CREATE)) {
             properties.put(AUTO_CREATE, "false");
         }
-        advice.addAll(requirements(cluster, peer, properties));
-        if (cluster.brokers().configs().isEmpty()
-                || !BrokerComparison.isReported(peer.brokers().configs())) {
+        advice.addAll(requirements(cluster, peer, properties, dismissed));
+        if (!cluster.brokers().configs().isEmpty()
+                && BrokerComparison.isReported(peer.brokers().configs())) {
+            compare(cluster, peer, properties, advice, dismissed);
+        } else if (!dismissed.has(Precaution.BROKER_SETTINGS)) {
             advice.add("compare the broker settings with those of " + peer.name()
                     + " by hand, because a cluster withholds them");
-        } else {
-            compare(cluster, peer, properties, advice);
         }
         Map<String, String> pending = new TreeMap<>(properties);
         pending.keySet().removeIf(key -> configs(cluster, key).allMatch(BrokerConfig::isSet));
@@ -84,9 +88,11 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
     }
 
     /** Returns the advice on what kmirrord itself needs. */
-    private static List<String> requirements(ClusterFacts cluster, ClusterFacts peer, Map<String, String> properties) {
+    private static List<String> requirements(
+            ClusterFacts cluster, ClusterFacts peer, Map<String, String> properties, Dismissals dismissed) {
         List<String> advice = new ArrayList<>();
         if (!properties.containsKey(AUTO_CREATE)
+                && !dismissed.hasKey(AUTO_CREATE)
                 && (cluster.brokers().configs().isEmpty()
                         || configs(cluster, AUTO_CREATE)
                                 .anyMatch(config -> !config.value().equalsIgnoreCase("false")))) {
@@ -100,7 +106,9 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
                     + ClientSettings.MAX_TRANSACTION_TIMEOUT_MS);
         }
         if (peer.acls().filter(acls -> !acls.isEmpty()).isPresent()
-                && cluster.acls().isEmpty()) {
+                && cluster.acls().isEmpty()
+                && !dismissed.hasKey(AUTHORIZER)
+                && !dismissed.has(Precaution.ACLS)) {
             advice.add(both(AUTHORIZER, cluster, peer)
                     + ", which has ACLs. An authorizer rejects every broker and client without permissions, so plan"
                     + " those before you set one; then run setup again for the grants");
@@ -109,7 +117,11 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
     }
 
     private static void compare(
-            ClusterFacts cluster, ClusterFacts peer, Map<String, String> properties, List<String> advice) {
+            ClusterFacts cluster,
+            ClusterFacts peer,
+            Map<String, String> properties,
+            List<String> advice,
+            Dismissals dismissed) {
         BrokerComparison comparison = BrokerComparison.of(
                 peer.brokers().configs(),
                 cluster.brokers().configs(),
@@ -117,13 +129,18 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
                 peer.brokers().used(),
                 Set.of());
         List<BrokerDifference> differences = comparison.differences();
+        // A dismissed maximum stays as it is, so the keys that it bounds must not be raised either.
         Set<String> manual = differences.stream()
                 .filter(one -> one.change() != BrokerDifference.Change.FILE
+                        || dismissed.hasKey(one.key())
                         || !BrokerKeys.isTunable(one.property())
                         || !(isDefault(cluster, one.property()) || one.wanted().equals(properties.get(one.property()))))
                 .map(BrokerDifference::property)
                 .collect(Collectors.toSet());
         for (BrokerDifference difference : differences) {
+            if (dismissed.hasKey(difference.key())) {
+                continue;
+            }
             if (manual.contains(difference.property())
                     || BrokerKeys.boundOf(difference.key())
                             .filter(manual::contains)
@@ -134,8 +151,8 @@ record BrokerChanges(Map<String, String> properties, Map<String, String> pending
                 properties.put(difference.property(), difference.wanted());
             }
         }
-        comparison
-                .notChecked()
+        comparison.notChecked().stream()
+                .filter(key -> !dismissed.hasKey(key))
                 .forEach(key -> advice.add("compare " + Printable.line(key) + " with " + peer.name()
                         + " by hand, because Kafka hides its value"));
     }

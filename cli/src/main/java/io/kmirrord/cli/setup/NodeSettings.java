@@ -21,7 +21,7 @@ record NodeSettings(BrokerChanges brokers, String topicsAllowed) {
      *
      * @throws io.kmirrord.cli.base.io.CliException BAD_SETUP
      */
-    static Map<String, NodeSettings> read(Site site, GeneratedDirectory out) throws IOException {
+    static Map<String, NodeSettings> read(Site site, GeneratedDirectory out, Dismissals dismissed) throws IOException {
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         for (ClusterFacts cluster : site.installed()) {
             ClusterFacts peer = site.peerOf(cluster);
@@ -31,7 +31,7 @@ record NodeSettings(BrokerChanges brokers, String topicsAllowed) {
             settings.put(
                     cluster.name(),
                     new NodeSettings(
-                            BrokerChanges.of(cluster, peer, lines),
+                            BrokerChanges.of(cluster, peer, lines, dismissed),
                             site.options().topicsAllowed(allowed.isPresent() ? allowed : allowed(out, peer))));
         }
         return settings;

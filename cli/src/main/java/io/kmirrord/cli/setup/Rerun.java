@@ -4,18 +4,23 @@ package io.kmirrord.cli.setup;
 import io.kmirrord.cli.apply.MirrorDefinition;
 import io.kmirrord.cli.setup.SetupReport.Result;
 import io.kmirrord.cli.setup.SetupReport.WrittenFile;
+import io.kmirrord.model.settings.Spelling;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The changes of a run in a site whose mirror already exists. Immutable.
  *
  * @param earlier the definition in the file before this run
+ * @param stored the definition in the cluster, if it is known
  */
-record Rerun(Site site, List<WrittenFile> files, MirrorDefinition earlier) {
+record Rerun(Site site, List<WrittenFile> files, MirrorDefinition earlier, Optional<MirrorDefinition> stored) {
     private List<String> earlierTopics() {
         return Objects.requireNonNullElse(earlier.topics(), List.of());
     }
@@ -39,7 +44,34 @@ record Rerun(Site site, List<WrittenFile> files, MirrorDefinition earlier) {
     /** Returns whether the definition differs in more than added patterns, which a start adds itself. */
     boolean needsApply() {
         return !site.options().topics().texts().containsAll(earlierTopics())
-                || !site.options().settings().equals(earlier.settings());
+                || !site.options().settings().equals(settings(earlier));
+    }
+
+    /** Returns the settings of the file that the mirror is known to lack, or to have with another value. */
+    List<String> unapplied() {
+        return stored.stream()
+                .flatMap(mirror -> Spelling.canonical(site.options().settings()).entrySet().stream()
+                        .filter(setting -> !settings(mirror).entrySet().contains(setting)))
+                .map(Object::toString)
+                .toList();
+    }
+
+    /** Returns the settings and patterns that only the mirror has. They were dropped from the file, or added with another command. */
+    List<String> surplus() {
+        return stored.stream()
+                .flatMap(mirror -> Stream.concat(
+                        settings(mirror).entrySet().stream()
+                                .filter(setting -> !site.options().settings().containsKey(setting.getKey()))
+                                .map(Object::toString),
+                        Objects.requireNonNullElse(mirror.topics(), List.<String>of()).stream()
+                                .filter(pattern ->
+                                        !site.options().topics().texts().contains(pattern))
+                                .map(pattern -> "the pattern " + pattern)))
+                .toList();
+    }
+
+    private static Map<String, String> settings(MirrorDefinition mirror) {
+        return Objects.requireNonNullElse(mirror.settings(), Map.of());
     }
 
     /** Returns the names of the changed files at or below a path. */

@@ -141,6 +141,10 @@ public final class SetupCommand extends ClusterVerb {
         source.commandConfig(Map.of()).ifPresent(file -> adminFiles.put(peer, file));
         // The variables of the environment describe one cluster, and could be taken for the other.
         return print(new Setup(chosen, layout, adminFiles)
-                .run(new ConfiguredEndpoint(options(), Map.of()), new ConfiguredEndpoint(source, Map.of())));
+                .run(
+                        new ConfiguredEndpoint(options(), Map.of()),
+                        new ConfiguredEndpoint(source, Map.of()),
+                        context().destinations(),
+                        context().clock()));
     }
 }

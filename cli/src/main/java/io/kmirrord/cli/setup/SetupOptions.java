@@ -145,6 +145,14 @@ public record SetupOptions(
                 destination, source, topics, more, allowedTopics, principals, userPrefix, oneWay, archives);
     }
 
+    /** Returns these options with the settings of an earlier run, where they have no value of their own. */
+    SetupOptions keeping(Map<String, String> earlier) {
+        Map<String, String> all = new TreeMap<>(earlier);
+        all.putAll(settings);
+        return new SetupOptions(
+                destination, source, topics, all, allowedTopics, principals, userPrefix, oneWay, archives);
+    }
+
     /**
      * Returns the value of {@code topics.allowed} in a cluster's bridge settings. Only the option changes a list that exists.
      *

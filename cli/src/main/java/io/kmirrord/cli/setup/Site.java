@@ -9,6 +9,7 @@ import io.kmirrord.model.permission.Resource;
 import io.kmirrord.model.permission.Role;
 import io.kmirrord.model.permission.Scope;
 import io.kmirrord.model.settings.MirrorSettings;
+import io.kmirrord.model.settings.Precaution;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ record Site(
         AclSelection acls) {
     static final String ACL_SYNC = "acls.sync.enabled";
     static final String ACL_RULES = "acls.include";
+    static final String ONE_WAY_DISMISSED = "failback,switchover";
 
     /**
      * Checks the clusters, and completes the options.
@@ -59,8 +61,8 @@ record Site(
                 .flatMap(cluster -> Account.of(cluster, chosen).stream())
                 .toList();
         SetupOptions options = chosen;
-        if (chosen.oneWay() && !chosen.settings().containsKey("check.dismissed")) {
-            options = options.with("check.dismissed", "failback,switchover");
+        if (chosen.oneWay() && !chosen.settings().containsKey(Precaution.DISMISSED)) {
+            options = options.with(Precaution.DISMISSED, ONE_WAY_DISMISSED);
         }
         AclSelection acls = AclSelection.of(new Site(chosen, destination, source, accounts, AclSelection.NONE));
         if (acls.enabled()) {

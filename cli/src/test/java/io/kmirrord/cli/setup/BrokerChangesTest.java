@@ -8,12 +8,14 @@ import io.kmirrord.model.brokers.BrokerConfig.Origin;
 import io.kmirrord.model.brokers.FeatureLevel;
 import io.kmirrord.model.brokers.GroupFeature;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BrokerChangesTest {
     private static final String AUTO_CREATE = "auto.create.topics.enable";
@@ -23,6 +25,7 @@ final class BrokerChangesTest {
 
     private final Map<Integer, Map<String, BrokerConfig>> east = new HashMap<>(Map.of(1, broker(), 2, broker()));
     private final Map<Integer, Map<String, BrokerConfig>> west = new HashMap<>(Map.of(1, broker()));
+    private Dismissals dismissed = new Dismissals(List.of());
 
     private static Map<String, BrokerConfig> broker() {
         Map<String, BrokerConfig> configs = new HashMap<>();
@@ -60,6 +63,10 @@ final class BrokerChangesTest {
         });
     }
 
+    private void dismiss(String items) {
+        dismissed = new Dismissals(List.of(Map.of("check.dismissed", items)));
+    }
+
     private static ClusterFacts facts(String name, Map<Integer, Map<String, BrokerConfig>> configs) {
         return new SampleCluster(name)
                 .facts(new ClusterFacts.BrokerFacts(
@@ -67,11 +74,11 @@ final class BrokerChangesTest {
     }
 
     private BrokerChanges ofEast(Map<String, String> earlier) {
-        return BrokerChanges.of(facts("east", east), facts("west", west), earlier);
+        return BrokerChanges.of(facts("east", east), facts("west", west), earlier, dismissed);
     }
 
     private BrokerChanges ofWest(Map<String, String> earlier) {
-        return BrokerChanges.of(facts("west", west), facts("east", east), earlier);
+        return BrokerChanges.of(facts("west", west), facts("east", east), earlier, dismissed);
     }
 
     @ParameterizedTest
@@ -157,6 +164,33 @@ final class BrokerChangesTest {
         assertThat(changes.properties()).containsOnlyKeys(AUTO_CREATE);
         assertThat(String.join("\n", changes.advice()))
                 .contains("ssl.principal.mapping.rules is in an earlier", TIMEOUT + " is in an earlier");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"broker-settings", "broker-settings:" + TIMEOUT})
+    void aDismissedKeyGetsNeitherALineNorAdvice(String item) {
+        set(west, TIMEOUT, "3600000");
+        Map<String, String> first = ofEast(Map.of()).properties();
+        dismiss(item);
+        assertThat(ofEast(first).pending()).containsOnlyKeys(AUTO_CREATE);
+
+        dismiss(item + ",auto-create");
+        BrokerChanges none = new BrokerChanges(Map.of(), Map.of(), List.of());
+        assertThat(ofEast(first)).isEqualTo(none);
+        set(east, TIMEOUT, "900000");
+        set(east, AUTO_CREATE, "true");
+        assertThat(ofEast(first)).isEqualTo(none);
+    }
+
+    @Test
+    void noLineExceedsADismissedMaximum() {
+        set(west, SESSION, "90000");
+        set(west, MAX_SESSION, "120000");
+        Map<String, String> first = ofEast(Map.of()).properties();
+        dismiss("broker-settings:" + MAX_SESSION);
+
+        assertThat(ofEast(Map.of()).properties()).containsOnlyKeys(AUTO_CREATE);
+        assertThat(ofEast(first).properties()).containsOnlyKeys(AUTO_CREATE);
     }
 
     @Test

@@ -83,7 +83,7 @@ final class InstallScriptTest {
                 false,
                 archives);
         var _ = new Setup(options, Layout.of(root.resolve("site"), Optional.empty()), Map.of())
-                .write(new SampleCluster("east").facts(), new SampleCluster("west").facts());
+                .write(new SampleCluster("east").facts(), new SampleCluster("west").facts(), Optional::empty);
         for (String file : List.of("install.sh", "bridge.properties")) {
             host.write("node/" + file, moved(Files.readString(root.resolve("site/east/" + file))));
         }

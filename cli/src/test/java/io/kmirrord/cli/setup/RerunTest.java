@@ -4,13 +4,17 @@ package io.kmirrord.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kmirrord.cli.apply.MirrorDefinition;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,7 @@ final class RerunTest {
     private final SampleCluster west = new SampleCluster("west");
     private List<String> allowed = List.of();
     private String gap = "0";
+    private Supplier<Optional<MirrorDefinition>> state = Optional::empty;
 
     private SetupOptions options(String... topics) {
         return new SetupOptions(
@@ -47,13 +52,24 @@ final class RerunTest {
                         grants.forEach(grant -> Site.bindings(principal, grant).forEach(west.acls::add)));
     }
 
+    private SetupReport report(String... topics) {
+        return new Setup(options(topics), Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
+                .write(east.facts(), west.facts(), state);
+    }
+
+    /** Gives the cluster's mirror the generated settings and further ones. */
+    private void store(Map<String, String> more, String... topics) {
+        Map<String, String> settings = new HashMap<>(Map.of("failover.offset.gap", gap, "acls.sync.enabled", "true"));
+        settings.putAll(more);
+        state = () -> Optional.of(new MirrorDefinition("west", "west", List.of(topics), List.of(), settings));
+    }
+
     /** Returns the printed commands. */
     private List<String> setup(String... topics) {
-        return new Setup(options(topics), Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
-                .write(east.facts(), west.facts()).steps().stream()
-                        .flatMap(step -> step.commands().stream())
-                        .map(command -> command.replace(dir + "/", ""))
-                        .toList();
+        return report(topics).steps().stream()
+                .flatMap(step -> step.commands().stream())
+                .map(command -> command.replace(dir + "/", ""))
+                .toList();
     }
 
     private void carryOut() {
@@ -114,6 +130,58 @@ final class RerunTest {
         gap = "5000";
         assertThat(setup("orders", "billing-.*")).containsExactly(apply);
         assertThat(setup("orders")).endsWith(apply);
+    }
+
+    @Test
+    void aKeyThatWasDismissedOnTheMirrorNeedsNoRestart() {
+        setup("orders");
+        east.topics.add("__mirror_state");
+        store(Map.of(), "orders");
+        assertThat(setup("orders")).contains("systemctl restart kafka");
+
+        store(Map.of("check.dismissed", "auto-create"), "orders");
+        assertThat(setup("orders")).isEmpty();
+        assertThat(setup("orders", "billing-.*")).hasSize(3).doesNotContain("systemctl restart kafka");
+        assertThat(dir.resolve("site/west/server.properties")).content().doesNotContain("auto.create");
+    }
+
+    @Test
+    void applyIsRepeatedUntilTheMirrorHasTheSetting() {
+        setup("orders");
+        carryOut();
+        store(Map.of(), "orders");
+        gap = "5000";
+        for (int run = 0; run < 2; run++) {
+            assertThat(setup("orders")).containsExactly("mirrorctl --cluster east apply -f site/mirrors.yaml");
+        }
+        store(Map.of(), "orders");
+        assertThat(report("orders").steps()).isEmpty();
+        assertThat(report("orders").print()).contains("may still be open");
+    }
+
+    @Test
+    void whatOnlyTheMirrorHasIsNamed() {
+        setup("orders", "billing-.*");
+        carryOut();
+        store(Map.of("check.dismissed", "quotas"), "orders", "billing-.*");
+        assertThat(report("orders").print())
+                .contains("removes check.dismissed=quotas", "removes the pattern billing-.*");
+
+        assertThat(setup("orders")).isEmpty();
+        assertThat(report("orders").print())
+                .containsSubsequence("remove it with", "apply -f", "the pattern billing-.*");
+    }
+
+    @Test
+    void aRerunWorksWithoutAccessToTheStateTopic() {
+        state = () -> {
+            throw CliError.NOT_AUTHORIZED.with("no READ on the state topic");
+        };
+        assertThat(report("orders").print()).doesNotContain("could not be read", "may still be open");
+        carryOut();
+
+        assertThat(report("orders").print()).contains("could not be read", "no READ on the state topic");
+        assertThat(setup("orders", "billing-.*")).hasSize(3);
     }
 
     @Test

@@ -53,7 +53,7 @@ final class RolesTest {
         SetupOptions options =
                 new SetupOptions("east", "west", topics, Map.of(), List.of(), principals, "", false, false);
         var _ = new Setup(options, Layout.of(dir.resolve("site"), Optional.empty()), Map.of())
-                .write(east.facts(), west.facts());
+                .write(east.facts(), west.facts(), Optional::empty);
     }
 
     /** Returns the changes that a script makes. */

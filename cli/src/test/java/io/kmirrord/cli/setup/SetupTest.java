@@ -63,7 +63,7 @@ final class SetupTest {
         SetupOptions options = new SetupOptions(
                 "east", "west", TopicPatterns.parse(topics), settings, allowed, principals, "", oneWay, archives);
         return new Setup(options, Layout.of(dir.resolve("my site"), Optional.empty()), Map.of())
-                .write(east.facts(), west.facts());
+                .write(east.facts(), west.facts(), Optional::empty);
     }
 
     private Path site(String file) {
@@ -397,6 +397,40 @@ final class SetupTest {
         settings.clear();
         setup();
         assertThat(site("mirrors.yaml")).content().containsPattern("failover.offset.gap: \"?5000");
+    }
+
+    @Test
+    void aRerunKeepsTheSettingsUntilTheyAreOverriddenOrDeleted() throws IOException {
+        settings.putAll(Map.of("acls.sync.enabled", "false", "groups.include", "shop-.*"));
+        setup();
+        settings.clear();
+        assertThat(setup().files()).allMatch(file -> file.result() == Result.UNCHANGED);
+
+        settings.put("groups.include", "audit-.*");
+        setup();
+        assertThat(site("east/grants.sh")).content().contains("audit-").doesNotContain("shop-");
+        assertThat(site("mirrors.yaml")).content().containsPattern("acls.sync.enabled: \"?false");
+
+        settings.clear();
+        Files.writeString(
+                site("mirrors.yaml"), Files.readString(site("mirrors.yaml")).replaceAll(".*groups.include.*\n", ""));
+        assertThat(setup().files()).noneMatch(file -> file.result() == Result.CONFLICT);
+        assertThat(site("east/grants.sh")).content().doesNotContain("audit-");
+    }
+
+    @Test
+    void onlyTheDismissalsOfOneWayEndWithThatOption() {
+        oneWay = true;
+        setup();
+        oneWay = false;
+        setup();
+        assertThat(site("mirrors.yaml")).content().doesNotContain("failback");
+
+        settings.put("check.dismissed", "failback,switchover");
+        setup();
+        settings.clear();
+        setup();
+        assertThat(site("mirrors.yaml")).content().contains("failback,switchover");
     }
 
     @Test
