@@ -53,6 +53,8 @@ final class UpgradeIT {
             LoadSpec spec = new LoadSpec(TOPIC, 3, 1, 200, 100, 20);
             try (ContinuousLoad load = ContinuousLoad.start(west.bootstrapServers(), spec)) {
                 installPrevious(east, previous);
+                east.host().ok("mkdir -p site");
+                east.host().ok("echo east.bootstrap.servers=kafka-1.east:9092 > site/clusters.properties");
                 upgrade(operator, east);
                 written = load.stop();
             }

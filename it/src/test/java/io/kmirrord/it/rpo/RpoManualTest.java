@@ -17,7 +17,7 @@ final class RpoManualTest {
     @Test
     void anUninstallReleasesTheLimitsFirst() throws IOException {
         assertThat(page("docs/start/install.md"))
-                .containsSubsequence("release all RPO limits", "this cluster enforces", "mirrorctl stop");
+                .containsSubsequence("release all RPO limits", "this cluster enforces", "east stop west");
     }
 
     @Test
