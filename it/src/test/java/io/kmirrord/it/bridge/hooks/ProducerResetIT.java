@@ -81,6 +81,9 @@ final class ProducerResetIT {
                 .isEqualTo(stored(first));
         assertThat(send(cluster, topic, MIRRORED_PID, 0, -1)).as("a retry").isEqualTo(stored(first));
 
+        // The restart can outlast the retention, so the control needs a fresh record before that is lowered.
+        assertThat(send(cluster, control, MIRRORED_PID, 0, -1)).isEqualTo(stored(first));
+
         AlterConfigOp retention = new AlterConfigOp(new ConfigEntry("retention.ms", "30000"), AlterConfigOp.OpType.SET);
         for (Mirrored one : List.of(topic, control)) {
             cluster.admin()
