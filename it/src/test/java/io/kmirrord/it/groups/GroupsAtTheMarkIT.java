@@ -126,6 +126,13 @@ final class GroupsAtTheMarkIT {
         assertThat(committed(east, partition.topic(), partition)).isEqualTo(new OffsetAndMetadata(end, "note"));
     }
 
+    /** Without a mark, the group keeps the source's commit, including its leader epoch. */
+    private static void requireUnmoved(Places cluster, TopicPartition partition) {
+        assertThat(offset(partition, OffsetSpec.latest())).isEqualTo(LMO);
+        assertThat(committed(cluster, partition.topic(), partition))
+                .isEqualTo(new OffsetAndMetadata(LMO, Optional.of(0), "note"));
+    }
+
     private static void configure(String topic, String key, String value) {
         answer(east.admin()
                 .incrementalAlterConfigs(Map.of(
@@ -215,7 +222,7 @@ final class GroupsAtTheMarkIT {
     void aPromotionMovesNoGroup() {
         assertThat(onEast("promote west --topics promoted --quiet-period 1s --yes"))
                 .doesNotContain("group promoted");
-        requireNoLag(first("promoted"), LMO);
+        requireUnmoved(east, first("promoted"));
         onEast("start west --topics promoted");
         synced("west", "promoted", first("promoted"), LMO);
     }
@@ -227,9 +234,9 @@ final class GroupsAtTheMarkIT {
         onEast("create planned --source west --topics switched --set failover.offset.gap=0");
         onEast("start planned");
         onEast("switchover planned --yes");
-        requireNoLag(switched, LMO);
+        requireUnmoved(east, switched);
         sites.run(ExitCode.OK, "--cluster west switchover east-planned --yes");
-        assertThat(committed(west, "switched", switched)).isEqualTo(new OffsetAndMetadata(LMO, "note"));
+        requireUnmoved(west, switched);
 
         synced("planned", "switched", switched, LMO);
         onEast("failover planned --yes");
