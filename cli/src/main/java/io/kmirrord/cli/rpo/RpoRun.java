@@ -68,7 +68,9 @@ public abstract class RpoRun {
 
     /** Returns the error of a step that failed. */
     CliException failure(FailedException cause) {
-        return CliError.RPO_FAILED.with(name, call.mirror(), effect, cause.getMessage());
+        CliException failed = CliError.RPO_FAILED.with(name, call.mirror(), effect, cause.getMessage());
+        // There is no new limit to release, and the same cause can reject the release.
+        return changed ? failed : failed.withRemedy("resolve the cause and run the command again");
     }
 
     /** Returns the mirror, after checking that the peer is its source. */

@@ -84,7 +84,9 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
     }
 
     private Console checked(List<String> line, Console result) {
-        if (result.exitCode() == INTERNAL_ERROR || result.exitCode() == USAGE_ERROR) {
+        // A second operator can name the wrong cluster, and then gets the right command.
+        boolean redirected = result.err().contains("KM1018") && result.err().contains("if you mean mirror");
+        if (result.exitCode() == INTERNAL_ERROR || (result.exitCode() == USAGE_ERROR && !redirected)) {
             history.violation(line + " exits with " + result.exitCode() + ": " + result.err() + result.out());
         } else {
             history.advice().check(cluster, line, result, this::quietly);
