@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -113,9 +114,11 @@ final class ArchitectureTest {
             .that()
             .resideInAPackage("io.kmirrord.cli..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..")
-            .because("only the daemon on a broker's host uses the bridge socket");
+            .dependOnClassesThat(
+                    JavaClass.Predicates.resideInAnyPackage("io.kmirrord.bridge.wire..", "io.kmirrord.bridge.client..")
+                            .and(DescribedPredicate.not(JavaClass.Predicates.simpleNameEndingWith("Query"))))
+            .because(
+                    "only the daemon on a broker's host uses the bridge socket; a query is a request of Kafka's protocol");
 
     @ArchTest
     static final ArchRule theBaseOfMirrorctlKnowsNoFeature = noClasses()
