@@ -26,8 +26,7 @@ public record Needs(Role role, Scope scope, String mirror, Collection<String> to
         topics = topics.stream().sorted().toList();
         scope = scope.including(topics);
         if (role == Role.RECOVERY) {
-            // A recovered topic joins the mirror automatically, and no application writes to it, so there is nothing to
-            // replay.
+            // A recovered topic joins the mirror automatically, and has no application writes to replay.
             topics = topics.stream()
                     .filter(topic -> !topic.endsWith(Scope.RECOVERED))
                     .toList();

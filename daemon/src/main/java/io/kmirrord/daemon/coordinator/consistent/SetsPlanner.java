@@ -70,8 +70,8 @@ record SetsPlanner(
         Set<String> open =
                 storedSets.stream().flatMap(List::stream).filter(wanted).collect(Collectors.toCollection(HashSet::new));
         // The command opens the selected topics outside these sets, and a set that a failover leaves closed opens with
-        // a later consent.
-        // Without a source, every topic will open with the offsets that it has now. Otherwise the sync still owns them.
+        // a later consent. Without a source, every topic will open with the offsets that it has now. Otherwise the sync
+        // still owns them.
         boolean lost = !supervisor.isRecording();
         boolean failsOver = request.sets() == ScopedFailover.Sets.EACH_WHOLE;
         Set<String> opens = scope.topics().values().stream()

@@ -60,8 +60,7 @@ sealed interface Closure {
             return hold.isPending() ? close(hold, hold) : new Keep();
         }
         // Another command's higher attempt may come from a fast clock, so it must not hide the failover. It may also
-        // have
-        // replaced the hold that the operator released, so the topic is not closed.
+        // have replaced the hold that the operator released, so the topic is not closed.
         return takeover != null && takenOver && !isReopened(takeover, hold) ? new Warn() : new Keep();
     }
 
