@@ -50,8 +50,8 @@ public interface DestinationAccess {
     Map<String, ReplicaViews> replicaConfigs(Set<String> names);
 
     /**
-     * Requests whether partitions have a transactional producer that has not expired. One that does not respond is left out, and a missing
-     * permission fails the request.
+     * Requests whether partitions have a transactional producer, or end with a transaction. One that does not respond is left out, and a
+     * missing permission fails the request.
      */
     Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout);
 

@@ -43,7 +43,7 @@ final class Footprint {
             new Entry(
                     "DescribeConfigs for `" + TransactionQuery.RESOURCE + "`",
                     Feature.CORE,
-                    "Reports which mirror partitions have a transactional producer. Requires DESCRIBE on the cluster.",
+                    "Reports which mirror partitions have a transactional producer, or end with a transaction. Requires DESCRIBE on the cluster.",
                     "No.",
                     "The readiness report lists every producer instead."),
             new Entry(

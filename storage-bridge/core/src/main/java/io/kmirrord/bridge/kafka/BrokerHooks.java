@@ -65,6 +65,7 @@ public final class BrokerHooks implements HookTarget {
     private final RejectedBatches rejected;
     private final Refusals refusals;
     private final DiskRequests disks;
+    private final ConfigQueries queries;
     private final Gate gate;
     private final ProduceHook produce;
     private final MovedClients moved;
@@ -89,6 +90,7 @@ public final class BrokerHooks implements HookTarget {
                 node.fences(), refusals, node.line(), new Retries(node.fences(), resets, node.line()), rejected);
         this.moved = new MovedClients(node.fences(), node.line().clients(), node::movable);
         this.disks = new DiskRequests(node);
+        this.queries = new ConfigQueries(node, disks);
         this.commits = new MovedCommits(node.fences(), new MirroredProducers(node));
     }
 
@@ -132,11 +134,7 @@ public final class BrokerHooks implements HookTarget {
     public boolean turnsAway(Object apis, Object request) {
         return moved.turnsAway(apis, request)
                 || confirms((KafkaApis) apis, request)
-                || disks.serves((KafkaApis) apis, request)
-                || AccessQueries.serves(node, (KafkaApis) apis, request)
-                || MarkerQueries.serves(node, (KafkaApis) apis, request)
-                || TransactionQueries.serves(node, (KafkaApis) apis, request)
-                || TruncationQueries.serves(node, (KafkaApis) apis, request);
+                || queries.serves((KafkaApis) apis, request);
     }
 
     private boolean confirms(KafkaApis apis, Object request) {

@@ -7,40 +7,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kafka.server.KafkaApis;
 import kafka.server.ReplicaManager;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
-import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDirsResult;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
-import org.apache.kafka.common.requests.DescribeConfigsRequest;
-import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** Reports to other brokers and the coordinator how much space this broker has for mirrored records. Called on request handler threads. */
 record DiskRequests(BrokerNode node) {
-    /** Returns whether the request is a {@link DiskQuery} that got its response. Kafka rejects invalid and unauthorized ones. */
-    boolean serves(KafkaApis apis, Object request) {
-        ClientLine line = node.line().clients();
-        if (line.context(request).header.apiKey() != ApiKeys.DESCRIBE_CONFIGS) {
-            return false;
-        }
-        List<DescribeConfigsResource> resources =
-                ((DescribeConfigsRequest) line.body(request)).data().resources();
-        DiskQuery query =
-                resources.size() == 1 ? DiskQuery.parse(resources.get(0).resourceName()) : null;
-        if (query == null || !line.authorizesOnCluster(apis, request, AclOperation.CLUSTER_ACTION)) {
-            return false;
-        }
-        DescribeConfigsResponseData response = new DescribeConfigsResponseData();
-        response.results().add(TruncationQueries.result(query.toName(), "grant", grant(query)));
-        line.respond(apis, request, new DescribeConfigsResponse(response));
-        return true;
-    }
-
-    private String grant(DiskQuery query) {
+    /** Returns the result of a query. */
+    String grant(DiskQuery query) {
         List<String> named = node.sharedServer().metaPropsEnsemble().logDirProps().entrySet().stream()
                 .filter(dir -> dir.getValue().directoryId().equals(Optional.of(query.directory())))
                 .map(dir -> new File(dir.getKey()).getAbsolutePath())

@@ -42,6 +42,9 @@ public interface PartitionLine {
     /** Returns the base offset of the first batch whose last offset is not below the offset, -1 if there is none. */
     long baseOffsetAt(UnifiedLog log, long offset) throws IOException;
 
+    /** Returns whether that batch belongs to a transaction. It reads only the header. */
+    boolean isTransactionalAt(UnifiedLog log, long offset) throws IOException;
+
     /** Returns the entries of the log's epoch cache, oldest first. */
     List<EpochEntry> epochs(UnifiedLog log);
 

@@ -6,16 +6,12 @@ import io.kmirrord.bridge.truncation.TruncationQuery;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import kafka.server.KafkaApis;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResourceResult;
-import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,13 +28,9 @@ public final class TruncationQueries {
     }
 
     /** Returns whether the request consists of queries and gets its response from the bridge. Kafka rejects invalid ones. */
-    static boolean serves(BrokerNode node, KafkaApis apis, Object request) {
+    static boolean serves(BrokerNode node, KafkaApis apis, Object request, List<DescribeConfigsResource> resources) {
         ClientLine line = node.line().clients();
-        if (line.context(request).header.apiKey() != ApiKeys.DESCRIBE_CONFIGS) {
-            return false;
-        }
-        DescribeConfigsRequest body = (DescribeConfigsRequest) line.body(request);
-        List<TruncationQuery> queries = parse(body.data().resources());
+        List<TruncationQuery> queries = parse(resources);
         if (queries.isEmpty()) {
             return false;
         }
@@ -88,23 +80,10 @@ public final class TruncationQueries {
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         for (int i = 0; i < queries.size(); i++) {
             data.results()
-                    .add(result(
+                    .add(ConfigQueries.result(
                             queries.get(i).toName(),
-                            TruncationQuery.RESULT,
-                            results.get(i).toText()));
+                            Map.of(TruncationQuery.RESULT, results.get(i).toText())));
         }
         return new DescribeConfigsResponse(data);
-    }
-
-    /** Returns the entry that carries the result of a query as its only config. */
-    static DescribeConfigsResult result(String query, String name, String value) {
-        DescribeConfigsResourceResult config = new DescribeConfigsResourceResult()
-                .setName(name)
-                .setValue(value)
-                .setConfigSource(DescribeConfigsResponse.ConfigSource.DEFAULT_CONFIG.id());
-        return new DescribeConfigsResult()
-                .setResourceType(ConfigResource.Type.TOPIC.id())
-                .setResourceName(query)
-                .setConfigs(List.of(config));
     }
 }

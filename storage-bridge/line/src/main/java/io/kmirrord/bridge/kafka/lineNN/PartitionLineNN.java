@@ -52,11 +52,21 @@ final class PartitionLineNN implements PartitionLine {
 
     @Override
     public long baseOffsetAt(UnifiedLog log, long offset) throws IOException {
-        Iterator<? extends RecordBatch> batches = log.read(offset, 1, FetchIsolation.LOG_END, true)
+        Iterator<? extends RecordBatch> batches = batchAt(log, offset);
+        return batches.hasNext() ? batches.next().baseOffset() : -1;
+    }
+
+    @Override
+    public boolean isTransactionalAt(UnifiedLog log, long offset) throws IOException {
+        Iterator<? extends RecordBatch> batches = batchAt(log, offset);
+        return batches.hasNext() && batches.next().isTransactional();
+    }
+
+    private static Iterator<? extends RecordBatch> batchAt(UnifiedLog log, long offset) throws IOException {
+        return log.read(offset, 1, FetchIsolation.LOG_END, true)
                 .records
                 .batches()
                 .iterator();
-        return batches.hasNext() ? batches.next().baseOffset() : -1;
     }
 
     @Override
