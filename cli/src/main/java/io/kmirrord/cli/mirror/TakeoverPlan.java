@@ -21,13 +21,12 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a failover may proceed beside its source, and which topics the source is to close. Immutable and pure.
@@ -35,7 +34,7 @@ import java.util.function.Predicate;
  * @param topics the selected topics that the failover would take over: those that are not stopped, or are stopped for a drill
  * @param partitions of those topics
  * @param unusable those of them that applications cannot keep using on the source
- * @param unclosed the records of selected topics that an earlier failover has left open on the source
+ * @param takenOver the selected topics that an earlier failover has recorded; the source may have left them open
  * @param repeated whether a failover has already stopped a selected topic
  * @param earlierMs the latest time among the records of the selected topics
  */
@@ -43,7 +42,7 @@ public record TakeoverPlan(
         List<DesiredTopic> topics,
         int partitions,
         Set<String> unusable,
-        Map<DesiredTopic, Takeover> unclosed,
+        List<DesiredTopic> takenOver,
         boolean repeated,
         long earlierMs,
         int restores) {
@@ -73,7 +72,7 @@ public record TakeoverPlan(
         int restores = Takeover.restores(view);
         List<DesiredTopic> topics = new ArrayList<>();
         Set<String> unusable = new HashSet<>();
-        Map<DesiredTopic, Takeover> unclosed = new HashMap<>();
+        List<DesiredTopic> takenOver = new ArrayList<>();
         int partitions = 0;
         boolean repeated = false;
         long earlierMs = 0;
@@ -92,12 +91,10 @@ public record TakeoverPlan(
                 }
             } else if (topic.ending() == Ending.FAILOVER) {
                 repeated = true;
-                Takeover.of(view, desired)
-                        .filter(one -> one.verdict() != Verdict.CLOSE || one.restores() != restores)
-                        .ifPresent(one -> unclosed.put(desired, one));
+                Takeover.of(view, desired).ifPresent(_ -> takenOver.add(desired));
             }
         }
-        return new TakeoverPlan(topics, partitions, unusable, unclosed, repeated, earlierMs, restores);
+        return new TakeoverPlan(topics, partitions, unusable, takenOver, repeated, earlierMs, restores);
     }
 
     /** Returns the tombstones for topics that an earlier failover has not opened, and that another command is about to stop. */
@@ -147,11 +144,13 @@ public record TakeoverPlan(
     /**
      * Returns the records to write before the stop.
      *
-     * @param accepted whether the operator has passed {@link #SOURCE_RUNNING}
+     * @param accepted whether the operator has passed {@link #SOURCE_RUNNING}, which also renews the records of earlier failovers
      */
     public List<StateRecord> records(Source source, boolean accepted, long nowMs) {
         List<StateRecord> records = new ArrayList<>();
-        for (DesiredTopic topic : topics) {
+        long atMs = Math.max(nowMs, earlierMs + 1);
+        for (DesiredTopic topic :
+                accepted ? Stream.concat(topics.stream(), takenOver.stream()).toList() : topics) {
             Verdict verdict = accepted || unusable.contains(topic.topic())
                     ? Verdict.CLOSE
                     : switch (source) {
@@ -159,12 +158,7 @@ public record TakeoverPlan(
                         case UNKNOWN -> Verdict.UNDECIDED;
                         case RUNNING, PARTLY_REACHABLE -> Verdict.RESPONDED;
                     };
-            records.add(
-                    new Takeover(topic.generation(), verdict, restores, Math.max(nowMs, earlierMs + 1)).record(topic));
-        }
-        if (accepted) {
-            unclosed.forEach((topic, one) ->
-                    records.add(new Takeover(one.generation(), Verdict.CLOSE, restores, one.atMs()).record(topic)));
+            records.add(new Takeover(topic.generation(), verdict, restores, atMs).record(topic));
         }
         return records;
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
  * @param listeners whose clients can be moved
  */
 public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> listeners) {
+    /** A failover's attempt is in milliseconds, and no switchover is followed by a failover within this many. */
+    private static final int LONGEST_STEP = 4_000;
+
     /** The holds of a cluster that has never had a state topic. */
     public static final SourceHolds NONE = new SourceHolds(Map.of(), 0, Set.of());
 
@@ -51,9 +55,12 @@ public record SourceHolds(Map<UUID, Hold> holds, long lastAttempt, Set<String> l
         return new SourceHolds(holds, attempts.getMax(), listeners);
     }
 
-    /** Returns an attempt above all earlier ones, even if this host's clock is behind. */
-    public long nextAttempt(long nowMs) {
-        return Math.max(nowMs, lastAttempt + 1);
+    /**
+     * Returns an attempt above all earlier ones. It is not a time, because the hold of a later failover must outrank it whatever this
+     * host's clock shows. The random step tells two concurrent commands apart.
+     */
+    public long nextAttempt() {
+        return Math.max(0, lastAttempt) + ThreadLocalRandom.current().nextInt(1, LONGEST_STEP);
     }
 
     /** Returns the holds of a mirror's switchover, by topic id. */

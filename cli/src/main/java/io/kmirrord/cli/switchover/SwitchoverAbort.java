@@ -126,7 +126,13 @@ public record SwitchoverAbort(Invocation call, ClusterPair pair, ChangeMode chan
     private void release(HoldRequests requests, Map<UUID, Hold> held, boolean force) {
         // Uses the same attempt, so that its command detects the abort, and a later command is not aborted silently.
         long attempt = held.values().stream().mapToLong(Hold::attempt).max().orElseThrow();
-        Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, call.mirror(), "");
+        // A forced release names the destination, whose failovers until now must not close the source.
+        String destination = held.values().stream()
+                .filter(hold -> !hold.isPending())
+                .map(Hold::destination)
+                .findAny()
+                .orElse("");
+        Hold released = new Hold(attempt, Hold.Step.RELEASED, 0, call.mirror(), destination);
         try {
             requests.put(
                     new HoldRequests.Write(List.copyOf(held.keySet()), released, List.of(), force),

@@ -211,7 +211,7 @@ public final class SwitchoverRun {
         long expiresMs = pair.peer().change(call::daemonsNowMs)
                 + change.timeout().plus(GRACE).toMillis();
         String destination = plan.direction().active().clusterId();
-        long attempt = holds.nextAttempt(call.clock().millis());
+        long attempt = holds.nextAttempt();
         close(plan, new Hold(attempt, Hold.Step.DRAINING, expiresMs, call.mirror(), destination));
         Stamp stamp = call.stamp();
         Hold committed = new Hold(attempt + 1, Hold.Step.COMMITTED, expiresMs, call.mirror(), destination);

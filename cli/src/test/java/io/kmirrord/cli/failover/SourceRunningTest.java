@@ -132,6 +132,32 @@ final class SourceRunningTest {
     }
 
     @Test
+    void silentDaemonsAreNotAwaitedUntilTheTimeoutOfTheCommand() {
+        daemons(Map.of());
+        run(ExitCode.OK, "failover west --timeout 1h");
+        assertThat(verdicts()).containsExactly("orders UNDECIDED", "users UNDECIDED");
+    }
+
+    /** The source keeps a topic open whose hold is not older than the failover. */
+    @Test
+    void theAdviceForAnOpenSourceRenewsTheFailover() {
+        daemons(Map.of(1, -1, 2, -1));
+        run(ExitCode.OK, "failover west --yes");
+        long first = takenOverAtMs();
+        run(ExitCode.OK, "failover west --yes");
+        assertThat(takenOverAtMs()).isEqualTo(first);
+        run(ExitCode.OK, "failover west --accept SOURCE_RUNNING --yes");
+        assertThat(takenOverAtMs()).isGreaterThan(first);
+    }
+
+    private long takenOverAtMs() {
+        StateView view = cluster.state.view();
+        return Takeover.of(view, view.desiredTopic("west", "orders").orElseThrow())
+                .orElseThrow()
+                .atMs();
+    }
+
+    @Test
     void aSourceThatOnlyOneHostHasLostNeedsNoConfirmationAndIsNotClosed() {
         daemons(Map.of(1, -1, 2, 2));
         cluster.type(null);

@@ -41,6 +41,12 @@ sealed interface Closure {
             return new Keep();
         }
         Takeover takeover = peer.takeover();
+        if (hold != null && isAbortedByForce(hold, peer)) {
+            // The operator has opened this cluster without the peer. The first sight of the peer settles which
+            // failover preceded that, and only a later one closes the topic.
+            long attempt = Math.max(hold.attempt(), takeover == null ? 0 : takeover.atMs());
+            return new Write(List.of(new Hold(attempt, Hold.Step.RELEASED, 0, hold.mirror(), "")));
+        }
         // A stop raises the leader epochs to its stop epoch, so the peer has replicated after this cluster's last
         // opening only if it saw them.
         boolean takenOver = takeover != null
@@ -59,9 +65,16 @@ sealed interface Closure {
             // The daemon that started to close the topic may have died.
             return hold.isPending() ? close(hold, hold) : new Keep();
         }
-        // Another command's higher attempt may come from a fast clock, so it must not hide the failover. It may also
-        // have replaced the hold that the operator released, so the topic is not closed.
+        // A higher attempt was made after this cluster had learned of the failover and stayed open, or is another
+        // standby's failover.
         return takeover != null && takenOver && !isReopened(takeover, hold) ? new Warn() : new Keep();
+    }
+
+    /** Only {@code switchover --abort --force} leaves a hold that names a destination and has no expiry. */
+    private static boolean isAbortedByForce(Hold hold, PeerTopic peer) {
+        return hold.step() == Hold.Step.RELEASED
+                && hold.expiresMs() == 0
+                && hold.destination().equals(peer.destination());
     }
 
     /** Returns whether a released hold is that of this failover, which makes the open topic the operator's decision. */

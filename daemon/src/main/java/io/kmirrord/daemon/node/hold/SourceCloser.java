@@ -224,7 +224,7 @@ public final class SourceCloser implements AutoCloseable {
                             ids,
                             step,
                             step.isPending() ? List.of() : calls.moved(),
-                            step.step() == Hold.Step.RELEASED));
+                            step.step() == Hold.Step.RELEASED && step.isOfFailover()));
                 }
                 log(last, ids.size());
                 ids.forEach(rejected::remove);
@@ -254,7 +254,9 @@ public final class SourceCloser implements AutoCloseable {
     }
 
     private static void log(Hold hold, int topics) {
-        if (hold.step() == Hold.Step.RELEASED) {
+        if (!hold.isOfFailover()) {
+            LOG.debug("the destination of mirror {} has responded after a forced abort", hold.mirror());
+        } else if (hold.step() == Hold.Step.RELEASED) {
             LOG.info(
                     "cluster {} mirrors {} again, so this cluster accepts writes to them",
                     hold.destination(),

@@ -103,7 +103,7 @@ final class ClosureTest {
                 new Case("interrupted before the commit", FAILED_OVER, null, HOLD.at(Hold.Step.CLOSED), write(HOLD)),
                 new Case("reopened by the operator", FAILED_OVER, null, HOLD.at(Hold.Step.RELEASED), KEEP),
                 new Case(
-                        "a switchover was aborted afterwards, or before with a fast clock",
+                        "a switchover was aborted after the operator had reopened the topic",
                         FAILED_OVER,
                         null,
                         switchover(600, Hold.Step.RELEASED),
@@ -139,6 +139,31 @@ final class ClosureTest {
                 new Case("an unreadable hold", FAILED_OVER, null, Hold.UNREADABLE, KEEP));
     }
 
+    static List<Case> forcedAborts() {
+        Hold forced = new Hold(400, Hold.Step.RELEASED, 0, "west", "east-id");
+        Hold seenBefore = new Hold(400, Hold.Step.RELEASED, 0, "west", "");
+        Hold seenAfter = new Hold(500, Hold.Step.RELEASED, 0, "west", "");
+        Hold renewed = Hold.ofFailover(501, "west", "east-id");
+        return List.of(
+                new Case("east had failed over", FAILED_OVER, null, forced, write(seenAfter)),
+                new Case("which stays a finding", FAILED_OVER, null, seenAfter, WARN),
+                new Case(
+                        "until the failover is repeated",
+                        peer(100, new Takeover(100, Verdict.CLOSE, 0, 501), true),
+                        null,
+                        seenAfter,
+                        write(renewed.at(Hold.Step.DRAINING), renewed.at(Hold.Step.CLOSED), renewed)),
+                new Case("east was failing over", peer(100, CLOSE, false), null, forced, write(seenAfter)),
+                new Case("east still replicates", peer(100, null, false), null, forced, write(seenBefore)),
+                new Case("and fails over later", FAILED_OVER, null, seenBefore, CLOSES),
+                new Case(
+                        "another standby does not settle it",
+                        peer(100, null, false),
+                        null,
+                        new Hold(400, Hold.Step.RELEASED, 0, "west", "north-id"),
+                        KEEP));
+    }
+
     static List<Case> restarts() {
         Takeover again = new Takeover(600, Verdict.RESPONDED, 0, 700);
         return List.of(
@@ -162,7 +187,7 @@ final class ClosureTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"peers", "fences", "holds", "restarts"})
+    @MethodSource({"peers", "fences", "holds", "forcedAborts", "restarts"})
     void decides(Case given) {
         assertThat(Closure.of(given.peer(), given.fence(), given.hold())).isEqualTo(given.expected());
     }
