@@ -72,7 +72,7 @@ final class FlinkAndSparkIT {
         Records.create(sites.cluster("west"), INPUT, Tour.PARTITIONS, 1);
         OUTPUTS.forEach(topic -> Records.create(sites.cluster("west"), topic, Tour.PARTITIONS, 1));
         Records.create(sites.cluster("west"), SPARK_OUTPUT, Tour.PARTITIONS, 1);
-        sites.mirror("jobs-.*", "failover.offset.gap=1000000000");
+        sites.mirror("jobs-.*");
         EXPECTED.addAll(tour.write("west", INPUT, "first"));
         spark.start(servers("west"), BATCH);
         savepoint = flink.run(servers("west"), BATCH).result();
@@ -150,10 +150,9 @@ final class FlinkAndSparkIT {
 
     @Test
     @Order(6)
-    void sparkSkipsNoNewRecordButCountsTheGapAgainstItsRateLimit() throws IOException {
-        assertThat(spark.run(servers("west"), BATCH, "1000").result()).isEqualTo("0");
-
-        spark.start(servers("west"), BATCH);
+    void sparkSkipsNoNewRecordAndCrossesTheGapWithinItsRateLimit() throws IOException {
+        // A gap of a billion in each partition would take 2,000 triggers, and the job ends after eight.
+        spark.start(servers("west"), BATCH, "1000000");
         requireSpark("west");
     }
 

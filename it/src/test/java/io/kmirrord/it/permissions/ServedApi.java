@@ -28,12 +28,13 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /** A {@code mirrorctl serve} process with TLS, and curl as its client. Every response is checked against the published OpenAPI document. */
-final class ServedApi implements AutoCloseable {
+public final class ServedApi implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     private final Path dir;
     private final Path clusters;
     private final String cluster;
+    private final List<String> options;
     private final CertificateAuthority authority;
     private final String pem;
     private final ApiSchemas schemas;
@@ -41,7 +42,7 @@ final class ServedApi implements AutoCloseable {
     private String url = "";
     private int starts;
 
-    record Reply(int status, JsonNode body) {
+    public record Reply(int status, JsonNode body) {
         String text() {
             return body.toString();
         }
@@ -52,7 +53,8 @@ final class ServedApi implements AutoCloseable {
         this(dir, clusters, "east");
     }
 
-    ServedApi(Path dir, Path clusters, String cluster) throws IOException {
+    public ServedApi(Path dir, Path clusters, String cluster, String... options) throws IOException {
+        this.options = List.of(options);
         this.cluster = cluster;
         this.dir = dir;
         this.clusters = clusters;
@@ -65,14 +67,16 @@ final class ServedApi implements AutoCloseable {
 
     private SupervisedProcess start() {
         Path log = dir.resolve("api-" + ++starts + ".log");
-        SupervisedProcess started = SupervisedProcess.start(new JavaCommand(
-                        "api", "io.kmirrord.cli.Mirrorctl", JavaCommand.ownClassPath())
-                .heapMb(384)
-                .jvmOptions(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
-                .environment(Map.of("MIRRORCTL_CLUSTERS", clusters.toString()))
-                .arguments(List.of(
-                        "--cluster", cluster, "serve", "--listen", "127.0.0.1:0", "--tls-cert", pem, "--tls-key", pem))
-                .build(dir, log));
+        List<String> arguments = new ArrayList<>(
+                List.of("--cluster", cluster, "serve", "--listen", "127.0.0.1:0", "--tls-cert", pem, "--tls-key", pem));
+        arguments.addAll(options);
+        SupervisedProcess started =
+                SupervisedProcess.start(new JavaCommand("api", "io.kmirrord.cli.Mirrorctl", JavaCommand.ownClassPath())
+                        .heapMb(384)
+                        .jvmOptions(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"))
+                        .environment(Map.of("MIRRORCTL_CLUSTERS", clusters.toString()))
+                        .arguments(arguments)
+                        .build(dir, log));
         Poll.until(PATIENCE, () -> !started.isAlive() || read(log).contains("listening on"));
         url = Pattern.compile("listening on (\\S+)")
                 .matcher(read(log))
@@ -100,7 +104,7 @@ final class ServedApi implements AutoCloseable {
         }
     }
 
-    Reply send(String authorization, String request) {
+    public Reply send(String authorization, String request) {
         return send(authorization, request, UUID.randomUUID().toString());
     }
 
@@ -157,7 +161,7 @@ final class ServedApi implements AutoCloseable {
     }
 
     /** Polls an accepted request until it has ended. */
-    JsonNode ended(String authorization, Reply accepted) {
+    public JsonNode ended(String authorization, Reply accepted) {
         assertThat(accepted.status()).as(accepted.text()).isEqualTo(202);
         return Awaitility.await()
                 .atMost(PATIENCE)
@@ -172,7 +176,7 @@ final class ServedApi implements AutoCloseable {
     }
 
     /** Runs a change, asserts its success, and returns its result. */
-    JsonNode succeed(String authorization, String request) {
+    public JsonNode succeed(String authorization, String request) {
         JsonNode operation = ended(authorization, send(authorization, request));
         assertThat(operation.path("state").asText())
                 .as("%s: %s", request, operation)
