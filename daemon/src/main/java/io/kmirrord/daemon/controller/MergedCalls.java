@@ -4,13 +4,12 @@ package io.kmirrord.daemon.controller;
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
 import io.kmirrord.protocol.net.Futures;
+import io.kmirrord.protocol.net.SharedRequests;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,7 +18,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges calls for partitions that have the same key: one call is in flight, and those that arrive meanwhile are sent together in the next.
+ * Merges the calls for partitions that have the same key into {@link SharedRequests}.
  * If the controller rejects several partitions together, each is requested separately, so that one bad partition does not block the others.
  * A cancelled partition leaves the queue, and a call is cancelled with the last of its partitions. Thread-safe.
  *
@@ -34,11 +33,9 @@ final class MergedCalls<K, R> {
             ErrorCode.UNKNOWN_PARTITION, ErrorCode.NOT_FENCED, ErrorCode.FENCE_MISMATCH, ErrorCode.INVALID_REQUEST);
 
     private final BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls;
-    private final Executor first;
-    /** Calls that wait behind one in flight; a key without a call in flight has no entry. Guarded by this. */
-    private final Map<K, Set<Part<R>>> waiting = new HashMap<>();
+    private final SharedRequests<Part<K, R>, Boolean> shared;
 
-    private record Part<R>(int partition, int value, CompletableFuture<R> outcome) {
+    private record Part<K, R>(K key, int partition, int value, CompletableFuture<R> outcome) {
         void end(@Nullable R answer, @Nullable Throwable problem) {
             if (problem == null) {
                 outcome.complete(answer);
@@ -53,68 +50,45 @@ final class MergedCalls<K, R> {
      * @param first starts the first call of a key; calls that arrive until then are merged into it
      */
     MergedCalls(BiFunction<K, Map<Integer, Integer>, CompletableFuture<R>> calls, Executor first) {
-        this.first = first;
         this.calls = calls;
+        this.shared = new SharedRequests<>(this::send, Part::key, MOST, first);
     }
 
     /** Requests a value for a partition; the highest of several values for the same partition wins. */
     CompletableFuture<R> add(K key, int partition, int value) {
-        Part<R> part = new Part<>(partition, value, new CompletableFuture<>());
-        boolean idle;
-        synchronized (this) {
-            idle = !waiting.containsKey(key);
-            waiting.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(part);
-        }
-        Futures.onEnd(part.outcome(), () -> withdraw(key, part));
-        if (idle) {
-            first.execute(() -> next(key));
-        }
+        Part<K, R> part = new Part<>(key, partition, value, new CompletableFuture<>());
+        CompletableFuture<Boolean> sent = shared.send(part);
+        var _ = sent.exceptionally(thrown -> part.outcome().completeExceptionally(Problems.unwrap(thrown)));
+        // Withdraws the part. A cancellation would cost a stack trace for each partition of a failover.
+        Futures.onEnd(part.outcome(), () -> sent.complete(false));
         return part.outcome();
     }
 
-    private synchronized void withdraw(K key, Part<R> part) {
-        Set<Part<R>> behind = waiting.get(key);
-        if (behind != null) {
-            behind.remove(part);
-        }
-    }
-
-    private void send(K key, List<Part<R>> parts) {
-        call(key, parts, (answer, problem) -> {
+    /** The result succeeds even if the call fails, because the calls that wait behind it may still succeed. */
+    private CompletableFuture<Boolean> send(List<Part<K, R>> parts) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        call(parts, (answer, problem) -> {
             if (parts.size() > 1 && problem != null && isOfOnePartition(Problems.unwrap(problem))) {
-                parts.forEach(part -> call(key, List.of(part), part::end));
+                parts.forEach(part -> call(List.of(part), part::end));
             } else {
                 parts.forEach(part -> part.end(answer, problem));
             }
-            next(key);
+            ended.complete(true);
         });
+        return ended;
     }
 
     private static boolean isOfOnePartition(Throwable problem) {
         return problem instanceof BridgeException refusal && OF_ONE_PARTITION.contains(refusal.code());
     }
 
-    private void call(K key, List<Part<R>> parts, BiConsumer<@Nullable R, @Nullable Throwable> then) {
+    private void call(List<Part<K, R>> parts, BiConsumer<@Nullable R, @Nullable Throwable> then) {
         Map<Integer, Integer> values = new HashMap<>();
         parts.forEach(part -> values.merge(part.partition(), part.value(), Math::max));
-        CompletableFuture<R> call = calls.apply(key, values);
+        CompletableFuture<R> call = calls.apply(parts.getFirst().key(), values);
         var _ = call.whenComplete(then);
         Futures.onEnd(
                 CompletableFuture.allOf(parts.stream().map(Part::outcome).toArray(CompletableFuture<?>[]::new)),
                 () -> call.cancel(false));
-    }
-
-    private void next(K key) {
-        List<Part<R>> parts;
-        synchronized (this) {
-            Set<Part<R>> behind = Objects.requireNonNull(waiting.get(key));
-            parts = behind.stream().limit(MOST).toList();
-            if (parts.isEmpty()) {
-                waiting.remove(key);
-                return;
-            }
-            parts.forEach(behind::remove);
-        }
-        send(key, parts);
     }
 }

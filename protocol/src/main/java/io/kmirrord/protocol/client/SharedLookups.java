@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -18,15 +17,17 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class SharedLookups<Q, A> implements LeaderLookup.Question<Q, A> {
     private final LeaderLookup.Question<Q, A> lookup;
-    private final Map<Integer, SharedRequests<Caller<Q>, List<Map<TopicPartition, A>>>> brokers =
-            new ConcurrentHashMap<>();
+    private final SharedRequests<Caller<Q>, List<Map<TopicPartition, A>>> shared =
+            new SharedRequests<>(this::send, caller -> caller.brokerId, Integer.MAX_VALUE, Runnable::run);
 
     private static final class Caller<Q> {
+        private final int brokerId;
         private final Map<TopicPartition, Q> partitions;
         /** Which of the requests that were sent together has the partitions. */
         private volatile int request;
 
-        Caller(Map<TopicPartition, Q> partitions) {
+        Caller(int brokerId, Map<TopicPartition, Q> partitions) {
+            this.brokerId = brokerId;
             this.partitions = Map.copyOf(partitions);
         }
     }
@@ -37,14 +38,12 @@ final class SharedLookups<Q, A> implements LeaderLookup.Question<Q, A> {
 
     @Override
     public CompletableFuture<Map<TopicPartition, A>> ask(int brokerId, Map<TopicPartition, Q> partitions) {
-        Caller<Q> caller = new Caller<>(partitions);
-        return Futures.map(
-                brokers.computeIfAbsent(brokerId, id -> new SharedRequests<>(callers -> send(id, callers)))
-                        .send(caller),
-                responses -> responses.get(caller.request));
+        Caller<Q> caller = new Caller<>(brokerId, partitions);
+        return Futures.map(shared.send(caller), responses -> responses.get(caller.request));
     }
 
-    private CompletableFuture<List<Map<TopicPartition, A>>> send(int brokerId, List<Caller<Q>> callers) {
+    private CompletableFuture<List<Map<TopicPartition, A>>> send(List<Caller<Q>> callers) {
+        int brokerId = callers.getFirst().brokerId;
         List<Map<TopicPartition, Q>> requests = new ArrayList<>();
         for (Caller<Q> caller : callers) {
             caller.request = join(requests, caller.partitions);

@@ -4,9 +4,9 @@ package io.kmirrord.daemon.datapath.partition;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
 import io.kmirrord.daemon.datapath.limits.Retention;
+import io.kmirrord.protocol.net.SharedRequests;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -24,53 +24,44 @@ final class SourceRetentions {
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceRetentions.class);
 
-    private final Function<Set<String>, CompletableFuture<Map<String, ConfigAnswer>>> source;
+    private final SharedRequests<String, Map<String, ConfigAnswer>> requests;
     private final LongSupplier nanos;
     private final Map<String, Reading> readings = new HashMap<>();
-    private final Set<String> wanted = new HashSet<>();
-    private boolean reading;
+    private final Map<String, CompletableFuture<?>> pending = new HashMap<>();
 
     private record Reading(Retention retention, long atNanos) {}
 
     SourceRetentions(Function<Set<String>, CompletableFuture<Map<String, ConfigAnswer>>> source, LongSupplier nanos) {
-        this.source = source;
+        this.requests = new SharedRequests<>(topics -> CompletableFuture.completedFuture(Set.copyOf(topics))
+                .thenCompose(source)
+                .exceptionally(problem -> {
+                    LOG.debug("the source's retention is unknown, so its topics do not yield", problem);
+                    return Map.of();
+                }));
         this.nanos = nanos;
     }
 
     /** Returns the retention that was read last; {@link Retention#FOREVER} until the first request has ended. */
     synchronized Retention of(String topic) {
         Reading last = readings.get(topic);
-        if (last == null || nanos.getAsLong() - last.atNanos() >= REFRESH.toNanos()) {
-            wanted.add(topic);
-            if (!reading) {
-                read(Set.copyOf(wanted));
-            }
+        boolean due = last == null || nanos.getAsLong() - last.atNanos() >= REFRESH.toNanos();
+        if (due && !pending.containsKey(topic)) {
+            CompletableFuture<Map<String, ConfigAnswer>> request = requests.send(topic);
+            pending.put(topic, request);
+            var _ = request.thenAccept(responses -> store(topic, responses.get(topic)));
         }
         return last == null ? Retention.FOREVER : last.retention();
     }
 
     synchronized void forget(Set<String> topics) {
         readings.keySet().removeAll(topics);
-        wanted.removeAll(topics);
+        topics.stream().map(pending::remove).filter(Objects::nonNull).forEach(request -> request.cancel(false));
     }
 
-    private void read(Set<String> topics) {
-        reading = true;
-        var _ = CompletableFuture.completedFuture(topics).thenCompose(source).whenComplete((responses, problem) -> {
-            if (problem != null) {
-                LOG.debug("the source's retention is unknown, so its topics do not yield", problem);
-            }
-            store(topics, Objects.requireNonNullElse(responses, Map.of()));
-        });
-    }
-
-    private synchronized void store(Set<String> topics, Map<String, ConfigAnswer> responses) {
-        for (String topic : topics) {
-            if (wanted.remove(topic)) {
-                readings.put(topic, new Reading(retention(responses.get(topic)), nanos.getAsLong()));
-            }
+    private synchronized void store(String topic, @Nullable ConfigAnswer response) {
+        if (pending.remove(topic) != null) {
+            readings.put(topic, new Reading(retention(response), nanos.getAsLong()));
         }
-        reading = false;
     }
 
     private static Retention retention(@Nullable ConfigAnswer response) {

@@ -74,6 +74,15 @@ final class SourceRetentionsTest {
     }
 
     @Test
+    void aFailureIsNotSharedAndAForgottenTopicIsNotRequested() {
+        List.of("a", "b", "gone").forEach(retentions::of);
+        retentions.forget(Set.of("gone"));
+        response.completeExceptionally(new IllegalStateException("no response"));
+        assertThat(retentions.of("b")).isEqualTo(Retention.FOREVER);
+        assertThat(requests).containsExactly(Set.of("a"), Set.of("b"));
+    }
+
+    @Test
     void topicsThatArriveDuringARequestShareTheNext() {
         List.of("a", "b", "c").forEach(retentions::of);
         response.complete(Map.of());
