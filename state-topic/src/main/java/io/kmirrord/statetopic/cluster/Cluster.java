@@ -276,6 +276,21 @@ public record Cluster(Admin admin, Duration timeout, ErrorMapping errors) {
         return require(what, new Results<>(described.found(), failed), problem -> !Problems.isOfOneItem(problem));
     }
 
+    /** Describes a topic; empty if it does not exist. */
+    public Optional<TopicDescription> topic(String name) {
+        return Optional.ofNullable(require("describing topics", topics(List.of(name)), _ -> true)
+                .found()
+                .get(name));
+    }
+
+    /** Describes the configs of one resource. */
+    public Config config(ConfigResource.Type type, String name) {
+        ConfigResource resource = new ConfigResource(type, name);
+        return Objects.requireNonNull(require("reading configs", configs(List.of(resource)), _ -> true)
+                .found()
+                .get(resource));
+    }
+
     /** Describes the configs of any number of resources. All requests are sent before the first wait, so that they time out together. */
     public Results<ConfigResource, Config> configs(Collection<ConfigResource> resources) {
         return configs(resources, CONFIGS_PER_REQUEST);
@@ -293,9 +308,9 @@ public record Cluster(Admin admin, Duration timeout, ErrorMapping errors) {
 
     /** Returns the value of a config that every broker has. */
     public String brokerConfig(int broker, String key) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
-        Results<ConfigResource, Config> read = require("reading broker configs", configs(List.of(resource)), _ -> true);
-        return Objects.requireNonNull(read.found().get(resource)).get(key).value();
+        return config(ConfigResource.Type.BROKER, Integer.toString(broker))
+                .get(key)
+                .value();
     }
 
     /** Looks up an offset of each partition. A partition whose leader does not respond is left out of the new, modifiable map. */

@@ -58,7 +58,7 @@ final class TopicMonitor {
         Map<Integer, Long> before = Map.copyOf(read);
         return Parallel.start(
                         THREAD,
-                        () -> describe(checks)
+                        () -> checks.topic(config.stateTopic())
                                 .map(topic -> check(topic, before))
                                 .orElseGet(() -> new TopicObservation(
                                         "", Optional.empty(), Set.of(), before, Map.of(), Map.of())))
@@ -128,21 +128,12 @@ final class TopicMonitor {
     CompletableFuture<Map<Integer, Integer>> leaders() {
         return Parallel.start(
                 THREAD,
-                () -> describe(checks.within(config.timeout())).stream()
+                () -> checks.within(config.timeout()).topic(config.stateTopic()).stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .filter(partition -> partition.leader() != null)
                         .collect(Collectors.toUnmodifiableMap(
                                 TopicPartitionInfo::partition,
                                 partition -> partition.leader().id())));
-    }
-
-    private Optional<TopicDescription> describe(Cluster cluster) {
-        return cluster
-                .require("describing topics", cluster.topics(List.of(config.stateTopic())), _ -> true)
-                .found()
-                .values()
-                .stream()
-                .findFirst();
     }
 
     /** Returns why the topic was not read, including the missing permission if that is the cause. */

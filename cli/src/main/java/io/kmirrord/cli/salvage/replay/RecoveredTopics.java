@@ -17,7 +17,6 @@ import io.kmirrord.statetopic.access.OwnPrincipals;
 import io.kmirrord.statetopic.access.Restriction;
 import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Login;
-import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,9 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -80,15 +77,17 @@ public final class RecoveredTopics {
     }
 
     private Optional<String> problem(StateTopicConfig active, String topic) {
-        Admin admin = RoutedClients.admin(active.clientProperties());
+        Cluster cluster =
+                new Cluster(RoutedClients.admin(active.clientProperties()), active.timeout(), TargetCluster::failure);
         try {
-            Cluster cluster = new Cluster(admin, active.timeout(), RecoveredTopics::failure);
-            Optional<Collection<AclBinding>> acls = unlessRejected(
-                    cluster, admin.describeAcls(AclBindingFilter.ANY).values());
-            ConfigResource query = new ConfigResource(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE);
-            String principal = unlessRejected(
-                            cluster, admin.describeConfigs(List.of(query)).all())
-                    .map(all -> all.get(query))
+            Optional<Collection<AclBinding>> acls = cluster.unless(
+                    RecoveredTopics::isRejection,
+                    client -> client.call(
+                            "reading the access rules",
+                            admin -> admin.describeAcls(AclBindingFilter.ANY).values()));
+            String principal = cluster.unless(
+                            RecoveredTopics::isRejection,
+                            client -> client.config(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE))
                     .map(config -> config.get(AccessQuery.PRINCIPAL).value())
                     .or(() -> Login.certainPrincipal(active.clientProperties()))
                     .orElse("");
@@ -112,7 +111,7 @@ public final class RecoveredTopics {
             // Without an authorizer, both topics are open.
             return Optional.empty();
         } finally {
-            admin.close(Duration.ZERO);
+            cluster.close(Duration.ZERO);
         }
     }
 
@@ -159,19 +158,8 @@ public final class RecoveredTopics {
         }
     }
 
-    private static <T> Optional<T> unlessRejected(Cluster cluster, Future<T> response) {
-        try {
-            return Optional.of(cluster.await("reading the access rules", response));
-        } catch (RetriableException | SecurityDisabledException e) {
-            throw e;
-        } catch (ApiException _) {
-            return Optional.empty();
-        }
-    }
-
-    private static RuntimeException failure(String what, Throwable cause) {
-        return cause instanceof KafkaException known
-                ? known
-                : new KafkaException(what + " failed: " + Problems.text(cause), cause);
+    private static boolean isRejection(Throwable cause) {
+        return cause instanceof ApiException
+                && !(cause instanceof RetriableException || cause instanceof SecurityDisabledException);
     }
 }

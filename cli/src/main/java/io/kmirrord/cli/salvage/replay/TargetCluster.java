@@ -2,20 +2,19 @@
 package io.kmirrord.cli.salvage.replay;
 
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.AnswerLimit;
+import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -65,7 +64,7 @@ final class TargetCluster implements AutoCloseable {
 
     private final String name;
     private final StateTopicConfig config;
-    private final Admin admin;
+    private final Cluster cluster;
     private final NetworkClient network;
     private final Map<String, TargetTopic> topics = new HashMap<>();
 
@@ -73,7 +72,7 @@ final class TargetCluster implements AutoCloseable {
         this.name = name;
         this.config = config;
         this.network = AnswerLimit.of(RoutedClients.network(properties()), SalvageFile.MAX_BATCH_BYTES + FETCH_BYTES);
-        this.admin = RoutedClients.admin(properties());
+        this.cluster = Cluster.connect(properties(), TargetCluster::failure);
     }
 
     String name() {
@@ -99,16 +98,11 @@ final class TargetCluster implements AutoCloseable {
     }
 
     private TargetTopic describe(String topic) {
-        TopicDescription description = await(
-                        admin.describeTopics(List.of(topic)).allTopicNames())
-                .values()
-                .iterator()
-                .next();
+        TopicDescription description = cluster.topic(topic).orElseThrow(UnknownTopicOrPartitionException::new);
         Map<String, String> configs = new HashMap<>();
-        await(admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic)))
-                        .all())
-                .values()
-                .forEach(all -> all.entries().forEach(entry -> configs.put(entry.name(), entry.value())));
+        cluster.config(ConfigResource.Type.TOPIC, topic)
+                .entries()
+                .forEach(entry -> configs.put(entry.name(), entry.value()));
         return new TargetTopic(description, configs);
     }
 
@@ -120,8 +114,9 @@ final class TargetCluster implements AutoCloseable {
                 return found.get();
             }
             try {
-                await(
-                        found.isEmpty()
+                cluster.call(
+                        "creating topic " + wanted.name(),
+                        admin -> found.isEmpty()
                                 ? admin.createTopics(List.of(wanted)).all()
                                 : admin.createPartitions(
                                                 Map.of(wanted.name(), NewPartitions.increaseTo(wanted.numPartitions())))
@@ -284,20 +279,18 @@ final class TargetCluster implements AutoCloseable {
         }
     }
 
-    /** The Admin client times its calls out itself. */
-    private static <T> T await(Future<T> future) {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e);
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
-        }
+    /** The {@link Cluster.ErrorMapping} of a replay, which handles Kafka's own exceptions. */
+    static RuntimeException failure(String what, Throwable cause) {
+        return switch (cause) {
+            case KafkaException known -> known;
+            case InterruptedException interrupt -> new InterruptException(interrupt);
+            default -> new KafkaException(what + " failed: " + Problems.text(cause), cause);
+        };
     }
 
     @Override
     public void close() {
         network.close();
-        admin.close(Duration.ZERO);
+        cluster.close(Duration.ZERO);
     }
 }

@@ -6,6 +6,7 @@ import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.model.permission.Grantee;
 import io.kmirrord.model.permission.Permission;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Login;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import java.time.Duration;
@@ -17,12 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -57,7 +55,9 @@ public final class KafkaPermissions implements Permissions {
             new ResourcePatternFilter(ResourceType.TOPIC, Permissions.resource(""), PatternType.MATCH),
             AccessControlEntryFilter.ANY);
 
-    private final Admin admin;
+    private static final String WHAT = "checking the permissions";
+
+    private final Cluster cluster;
     private boolean administrator;
 
     private KafkaPermissions(Map<String, Object> client) {
@@ -68,7 +68,8 @@ public final class KafkaPermissions implements Permissions {
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
         properties.putIfAbsent(AdminClientConfig.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, BROKER_TIMEOUT_MS);
         try {
-            admin = RoutedClients.admin(properties);
+            cluster = new Cluster(
+                    RoutedClients.admin(properties), Duration.ofMillis(TIMEOUT_MS), (_, cause) -> failure(cause));
         } catch (KafkaException e) {
             throw failure(Objects.requireNonNullElse(e.getCause(), e));
         }
@@ -102,8 +103,9 @@ public final class KafkaPermissions implements Permissions {
             return;
         }
         try (KafkaPermissions probe = new KafkaPermissions(client)) {
-            error(probe.admin.describeCluster().clusterId())
-                    .flatMap(first -> error(probe.admin.describeCluster().clusterId()))
+            probe.error(probe.cluster.admin().describeCluster().clusterId())
+                    .flatMap(first ->
+                            probe.error(probe.cluster.admin().describeCluster().clusterId()))
                     .ifPresent(cause -> {
                         throw CliError.CANNOT_SERVE.withRemedy(
                                 CERTIFICATE_REMEDY,
@@ -114,9 +116,10 @@ public final class KafkaPermissions implements Permissions {
     }
 
     private List<String> aclWarnings(Grantee server) {
-        KafkaFuture<Collection<AclBinding>> acls = admin.describeAcls(PROBE).values();
+        KafkaFuture<Collection<AclBinding>> acls =
+                cluster.admin().describeAcls(PROBE).values();
         return passes(acls, ClusterAuthorizationException.class, Set.of())
-                ? BroadAcls.of(value(acls))
+                ? BroadAcls.of(cluster.await(WHAT, acls))
                 : List.of("Warning: cannot check for ACLs that grant every mirror, because the server's principal "
                         + server.needs(Permission.DESCRIBE_CLUSTER.onCluster())
                         + ". List them with: kafka-acls.sh --list --resource-pattern-type match --topic "
@@ -138,9 +141,7 @@ public final class KafkaPermissions implements Permissions {
     }
 
     private void authenticate(boolean secured) {
-        Set<AclOperation> allowed =
-                value(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
-                        .authorizedOperations());
+        Set<AclOperation> allowed = cluster.operations();
         administrator = allowed != null && allowed.contains(AclOperation.ALTER);
         // Without an authorizer everyone is an administrator, and brokers can be reconfigured while the server runs.
         if (administrator || !secured) {
@@ -150,7 +151,7 @@ public final class KafkaPermissions implements Permissions {
 
     private void requireAuthorizer(boolean expected) {
         boolean present = passes(
-                admin.describeAcls(PROBE).values(),
+                cluster.admin().describeAcls(PROBE).values(),
                 SecurityDisabledException.class,
                 Set.of(ClusterAuthorizationException.class));
         if (present && !expected) {
@@ -177,10 +178,10 @@ public final class KafkaPermissions implements Permissions {
         Set<String> unlisted = new HashSet<>(topics);
         if (topics.size() > 1) {
             // One request, whereas descriptions come in pages of 2,000 partitions.
-            unlisted.removeAll(value(admin.listTopics().names()));
+            unlisted.removeAll(cluster.topicNames());
         }
         Set<String> allowed = new HashSet<>(topics);
-        admin.describeTopics(unlisted).topicNameValues().forEach((topic, result) -> {
+        cluster.admin().describeTopics(unlisted).topicNameValues().forEach((topic, result) -> {
             if (!isAuthorized(result)) {
                 allowed.remove(topic);
             }
@@ -196,7 +197,8 @@ public final class KafkaPermissions implements Permissions {
     public Set<String> unalterable(Set<String> topics) {
         return administrator
                 ? Set.of()
-                : admin
+                : cluster
+                        .admin()
                         .createPartitions(
                                 topics.stream()
                                         .collect(
@@ -210,7 +212,7 @@ public final class KafkaPermissions implements Permissions {
                         .collect(Collectors.toSet());
     }
 
-    private static boolean isAuthorized(KafkaFuture<?> result) {
+    private boolean isAuthorized(KafkaFuture<?> result) {
         return passes(
                 result,
                 TopicAuthorizationException.class,
@@ -218,7 +220,7 @@ public final class KafkaPermissions implements Permissions {
     }
 
     /** Returns false for one error, and true for success or a harmless error. Any other error decides nothing, and is thrown. */
-    private static boolean passes(KafkaFuture<?> result, Class<?> negative, Set<Class<?>> harmless) {
+    private boolean passes(KafkaFuture<?> result, Class<?> negative, Set<Class<?>> harmless) {
         Optional<Throwable> error = error(result);
         if (error.isEmpty() || harmless.contains(error.get().getClass())) {
             return true;
@@ -229,23 +231,9 @@ public final class KafkaPermissions implements Permissions {
         throw failure(error.get());
     }
 
-    private static <T> T value(KafkaFuture<T> result) {
-        error(result).ifPresent(cause -> {
-            throw failure(cause);
-        });
-        return result.toCompletionStage().toCompletableFuture().join();
-    }
-
-    private static Optional<Throwable> error(KafkaFuture<?> result) {
-        try {
-            result.get();
-            return Optional.empty();
-        } catch (ExecutionException e) {
-            return Optional.of(Objects.requireNonNullElse(e.getCause(), e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.of(e);
-        }
+    private Optional<Throwable> error(KafkaFuture<?> result) {
+        return Optional.ofNullable(
+                cluster.each(WHAT, Map.of(WHAT, result)).failed().get(WHAT));
     }
 
     /** Kafka's messages are left out, because the caller may not be authenticated. */
@@ -266,6 +254,6 @@ public final class KafkaPermissions implements Permissions {
 
     @Override
     public void close() {
-        admin.close(Duration.ZERO);
+        cluster.close(Duration.ZERO);
     }
 }

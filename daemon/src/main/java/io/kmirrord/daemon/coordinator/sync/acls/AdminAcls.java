@@ -84,13 +84,12 @@ public record AdminAcls(Supplier<Cluster> cluster) implements ClusterAcls {
 
     @Override
     public AclCaller caller() {
-        String what = "reading the principal";
-        ConfigResource query = new ConfigResource(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE);
-        Config config = cluster.get()
-                .call(what, admin -> admin.describeConfigs(List.of(query)).all())
-                .get(query);
-        if (config == null || config.get(AccessQuery.ALLOW_EVERYONE) == null) {
-            throw Calls.failure(what, new ClusterAuthorizationException("the principal may not describe the cluster"));
+
+        Config config = cluster.get().config(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE);
+        if (config.get(AccessQuery.ALLOW_EVERYONE) == null) {
+            throw Calls.failure(
+                    "reading the principal",
+                    new ClusterAuthorizationException("the principal may not describe the cluster"));
         }
         return new AclCaller(
                 config.get(AccessQuery.PRINCIPAL).value(),
