@@ -262,9 +262,9 @@ final class Coordination implements AutoCloseable {
         return configs;
     }
 
-    /** Lists the topics of this cluster. Thread-safe. */
-    CompletableFuture<Set<UUID>> topicIds() {
-        return Calls.start(() -> cluster.topicsById().keySet());
+    /** Lists the topics of this cluster. Thread-safe; blocks. */
+    Set<UUID> topicIds() {
+        return cluster.topicsById().keySet();
     }
 
     /** Name of this host, for operators. */

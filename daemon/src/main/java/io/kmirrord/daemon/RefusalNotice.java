@@ -2,6 +2,7 @@
 package io.kmirrord.daemon;
 
 import io.kmirrord.daemon.coordinator.heartbeat.HeartbeatWriter;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.EventQueue;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
@@ -11,7 +12,6 @@ import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateWriter;
 import io.kmirrord.statetopic.client.StateClients;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +46,7 @@ final class RefusalNotice {
         StateRecord record = new StateRecord(
                 new RecordKey.Heartbeat(nodeId),
                 new RecordValue.Heartbeat(now, Coordination.host(), Version.BUILD.text(), false, now, why));
-        queue.then(StateClients.open(config, false).thenCompose(topic -> write(topic, record)), (done, problem) -> {
+        queue.then(Calls.start(() -> write(record)), (done, problem) -> {
             writing = false;
             writtenNs = System.nanoTime();
             if (problem != null) {
@@ -55,12 +55,11 @@ final class RefusalNotice {
         });
     }
 
-    private CompletableFuture<Void> write(StateTopic topic, StateRecord record) {
-        StateWriter writer = StateClients.plainWriter(config, topic);
-        // Closed on another thread: the writer's thread would wait for itself.
-        return writer.write(List.of(record)).whenCompleteAsync((done, problem) -> {
-            writer.close();
-            topic.close();
-        });
+    private boolean write(StateRecord record) {
+        try (StateTopic topic = Calls.await(() -> StateClients.open(config, false));
+                StateWriter writer = StateClients.plainWriter(config, topic)) {
+            Calls.await(() -> writer.write(List.of(record)));
+            return true;
+        }
     }
 }

@@ -46,7 +46,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
@@ -185,8 +184,8 @@ final class RunningDaemon implements AutoCloseable {
         }
     }
 
-    /** Thread-safe. */
-    CompletableFuture<Set<UUID>> topicIds() {
+    /** Thread-safe; blocks. */
+    Set<UUID> topicIds() {
         return coordination.topicIds();
     }
 

@@ -12,24 +12,28 @@ import io.kmirrord.bridge.wire.Phase;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
+import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.protocol.Backoff;
+import io.kmirrord.statetopic.cluster.Cluster;
 import io.kmirrord.statetopic.kafka.Problems;
-import java.util.Collection;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Sends requests to the active controller to create topics, move fences, raise leader epochs and reserve producer ids. Each call is safe to
- * repeat, and is retried until the controller responds or the timeout expires. Calls for partitions of one topic are merged. Thread-safe;
- * does not block. Futures complete on a thread of the bridge's client, or fail with a {@link BridgeException} or an
- * {@link java.io.IOException}. Cancelling the result of a call that returns the bridge's response withdraws the call, unless it has been sent.
+ * repeat, and is retried until the controller responds or the timeout expires. Calls for partitions of one topic are merged. Thread-safe.
+ * Methods that return a value block, as {@link Calls#await} does. The others do not: their futures complete on a thread of the bridge's
+ * client, or fail with a {@link BridgeException} or an {@link java.io.IOException}. Cancelling one withdraws the call, unless it has been sent.
  */
 public final class ControllerCalls {
     /** In place of a partition: all partitions of the topic, including future ones. */
@@ -97,18 +101,19 @@ public final class ControllerCalls {
      *
      * @return the effective first id, which is higher if a higher one was reserved before
      */
-    public CompletableFuture<Long> reserveProducerIds(long next) {
-        return calls.send(new Request.ReserveProducerIds(next), Response.Written.class)
-                .thenApply(written -> next)
-                .exceptionally(failure -> {
-                    Throwable problem = Problems.unwrap(failure);
-                    if (problem instanceof BridgeException refusal
-                            && refusal.code() == ErrorCode.NOT_MONOTONIC
-                            && refusal.value() >= next) {
-                        return refusal.value();
-                    }
-                    throw new CompletionException(problem);
-                });
+    public long reserveProducerIds(long next, Duration timeout) {
+        try {
+            Calls.await(() -> calls.send(new Request.ReserveProducerIds(next), Response.Written.class)
+                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            return next;
+        } catch (NoAnswerException e) {
+            if (e.reason() instanceof BridgeException refusal
+                    && refusal.code() == ErrorCode.NOT_MONOTONIC
+                    && refusal.value() >= next) {
+                return refusal.value();
+            }
+            throw e;
+        }
     }
 
     /** Writes the hold of a switchover. */
@@ -145,23 +150,28 @@ public final class ControllerCalls {
     }
 
     /** Returns the effective limits on the local node, in the order of the partitions, as described in {@link Response.CleanerLimits}. */
-    public CompletableFuture<List<Long>> cleanerLimits(List<TopicIdPartition> partitions) {
-        int end = Math.min(PARTITIONS_PER_REQUEST, partitions.size());
-        return calls.send(new Request.DescribeCleanerLimits(partitions.subList(0, end)), Response.CleanerLimits.class)
-                .thenCompose(first -> end == partitions.size()
-                        ? CompletableFuture.completedFuture(first.offsets())
-                        : cleanerLimits(partitions.subList(end, partitions.size()))
-                                .thenApply(rest -> Stream.concat(first.offsets().stream(), rest.stream())
-                                        .toList()));
+    public List<Long> cleanerLimits(List<TopicIdPartition> partitions) {
+        List<Long> offsets = new ArrayList<>();
+        for (List<TopicIdPartition> part : Cluster.parts(partitions, PARTITIONS_PER_REQUEST)) {
+            offsets.addAll(call(new Request.DescribeCleanerLimits(part), Response.CleanerLimits.class)
+                    .offsets());
+        }
+        return offsets;
     }
 
-    /** Checks at most {@link TruncationQuery#MAX_PER_REQUEST} truncations, and returns the results in their order. Never fails. */
-    public CompletableFuture<List<Obstacle>> checkTruncations(List<Truncation> truncations) {
-        return calls.send(new Request.CheckTruncations(truncations), Response.Obstacles.class)
-                .thenApply(Response.Obstacles::obstacles)
-                .exceptionally(problem -> Collections.nCopies(
-                        truncations.size(),
-                        new Obstacle(Obstacle.Kind.UNKNOWN, Problems.text(Problems.unwrap(problem)))));
+    /** Checks truncations, and returns the results in their order. Those of a failed request are unknown. */
+    public List<Obstacle> checkTruncations(List<Truncation> truncations) {
+        List<Obstacle> obstacles = new ArrayList<>();
+        for (List<Truncation> part : Cluster.parts(truncations, TruncationQuery.MAX_PER_REQUEST)) {
+            try {
+                obstacles.addAll(call(new Request.CheckTruncations(part), Response.Obstacles.class)
+                        .obstacles());
+            } catch (NoAnswerException e) {
+                Obstacle unknown = new Obstacle(Obstacle.Kind.UNKNOWN, Problems.text(e.reason()));
+                obstacles.addAll(Collections.nCopies(part.size(), unknown));
+            }
+        }
+        return obstacles;
     }
 
     /** Places, renews or removes the hold of a drill.  */
@@ -175,16 +185,17 @@ public final class ControllerCalls {
     }
 
     /** Returns the problems of the storage bridges of controllers, by node id; healthy bridges are omitted. Never fails. */
-    public CompletableFuture<Map<Integer, String>> check(Collection<Integer> controllers) {
-        return calls.send(new Request.CheckControllers(List.copyOf(controllers)), Response.ControllersChecked.class)
-                .handle((checked, problem) -> {
-                    if (checked != null) {
-                        return checked.problems();
-                    }
-                    Map<Integer, String> unknown = new HashMap<>();
-                    String why = "the request failed: " + Problems.text(Problems.unwrap(problem));
-                    controllers.forEach(controller -> unknown.put(controller, why));
-                    return unknown;
-                });
+    public Map<Integer, String> check(Set<Integer> controllers) {
+        try {
+            return call(new Request.CheckControllers(List.copyOf(controllers)), Response.ControllersChecked.class)
+                    .problems();
+        } catch (NoAnswerException e) {
+            String why = "the request failed: " + Problems.text(e.reason());
+            return controllers.stream().collect(Collectors.toMap(id -> id, _ -> why));
+        }
+    }
+
+    private <R extends Response> R call(Request request, Class<R> form) {
+        return Calls.await(() -> calls.send(request, form));
     }
 }

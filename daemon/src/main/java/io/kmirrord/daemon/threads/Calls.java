@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.threads;
 
-import io.kmirrord.protocol.net.Futures;
 import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -50,26 +50,23 @@ public final class Calls {
     }
 
     /**
-     * Starts blocking code on a virtual thread, for a caller that must not block. Cancelling the result, or a timeout on it, interrupts
-     * the thread.
+     * Starts blocking code, as {@link Parallel#start} does.
      *
      * @return fails with the {@linkplain NoAnswerException#reason reason} of a failed call
      */
     public static <T> CompletableFuture<T> start(Supplier<T> calls) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        Thread thread = Thread.ofVirtual().name("kmirrord-call").start(() -> {
+        return Parallel.start("kmirrord-call", () -> {
             try {
-                result.complete(calls.get());
-            } catch (RuntimeException | Error e) {
-                result.completeExceptionally(e instanceof NoAnswerException failed ? failed.reason() : e);
+                return calls.get();
+            } catch (NoAnswerException e) {
+                throw new CompletionException(e.reason());
             }
         });
-        Futures.onEnd(result, () -> {
-            if (Thread.currentThread() != thread && result.isCompletedExceptionally()) {
-                thread.interrupt();
-            }
-        });
-        return result;
+    }
+
+    /** Runs blocking code that ignores an interrupt, such as Kafka's network client. The wait for it still ends with the lease. */
+    public static <T> T detached(Supplier<T> calls) {
+        return await(() -> start(calls));
     }
 
     /** Runs blocking code for a limited time. After that, or when the lease ends, it is interrupted, and sends no further request. */
@@ -85,7 +82,7 @@ public final class Calls {
 
     /** Waits for a time, unless the lease ends. */
     public static void pause(Duration time) {
-        await(() -> new CompletableFuture<Boolean>().completeOnTimeout(true, time.toNanos(), TimeUnit.NANOSECONDS));
+        await(() -> Parallel.endsWithin(time, new CompletableFuture<>()));
     }
 
     private static void requireLease() {

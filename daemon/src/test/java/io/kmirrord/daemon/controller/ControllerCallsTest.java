@@ -2,6 +2,7 @@
 package io.kmirrord.daemon.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.bridge.wire.BridgeException;
 import io.kmirrord.bridge.wire.ErrorCode;
@@ -18,10 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -120,15 +123,31 @@ final class ControllerCallsTest {
     @Test
     void aRejectedCheckIsAProblemOfEveryController() {
         bridge.rule(request -> new BridgeException(ErrorCode.INVALID_REQUEST, "rejected"));
-        assertThat(calls.check(List.of(1, 2)))
-                .succeedsWithin(LONG)
-                .satisfies(problems -> assertThat(problems).containsOnlyKeys(1, 2));
+        assertThat(calls.check(Set.of(1, 2))).containsOnlyKeys(1, 2);
     }
 
     @Test
     void aReservationSucceedsIfHigherProducerIdsAreAlreadyReserved() {
         bridge.rule(request -> new BridgeException(ErrorCode.NOT_MONOTONIC, 9_000, "below the present"));
-        assertThat(calls.reserveProducerIds(5_000)).succeedsWithin(LONG).isEqualTo(9_000L);
+        assertThat(calls.reserveProducerIds(5_000, LONG)).isEqualTo(9_000L);
+    }
+
+    @Test
+    void aReservationWithoutAResponseTimesOut() {
+        bridge.rule(request -> new CompletableFuture<Response>());
+        assertThatThrownBy(() -> calls.reserveProducerIds(5_000, Duration.ofMillis(1)))
+                .hasCauseInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void aFailedCallLeavesThoseBehindItToBeSent() {
+        CompletableFuture<Response> silent = new CompletableFuture<>();
+        bridge.rule(request -> silent);
+        List<CompletableFuture<Response.FenceAdvanced>> stops = List.of(stop(0), stop(1));
+        bridge.rule(request -> null);
+        silent.completeExceptionally(new BridgeException(ErrorCode.NOT_FENCED, "partition 0 is open"));
+        assertThat(stops.getFirst()).isCompletedExceptionally();
+        assertThat(stops.getLast()).succeedsWithin(LONG);
     }
 
     @Test
@@ -192,7 +211,7 @@ final class ControllerCallsTest {
         List<TopicIdPartition> partitions = IntStream.range(0, 60_001)
                 .mapToObj(n -> new TopicIdPartition(TOPIC, n))
                 .toList();
-        assertThat(calls.cleanerLimits(partitions).join())
+        assertThat(calls.cleanerLimits(partitions))
                 .isEqualTo(LongStream.range(0, 60_001).boxed().toList());
         assertThat(bridge.requests(Request.DescribeCleanerLimits.class))
                 .allMatch(request -> Frames.encode(1, 1, request).remaining() < 1 << 20);

@@ -2,20 +2,40 @@
 package io.kmirrord.statetopic.cluster;
 
 import io.kmirrord.statetopic.kafka.Problems;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Overlaps blocking calls. Not for CPU-bound work, because virtual threads are not preempted. Stateless. */
 public final class Parallel {
     private Parallel() {}
 
-    /** Starts blocking code on a virtual thread, for a caller that must not block. */
-    public static <T> CompletableFuture<T> start(String thread, Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, Thread.ofVirtual().name(thread)::start);
+    /** Starts blocking code on a virtual thread, for a caller that must not block. Cancelling the result, or a timeout on it, interrupts the thread. */
+    public static <T> CompletableFuture<T> start(String name, Supplier<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Thread thread = Thread.ofVirtual().name(name).start(() -> {
+            try {
+                result.complete(task.get());
+            } catch (RuntimeException | Error e) {
+                result.completeExceptionally(Problems.unwrap(e));
+            }
+        });
+        var _ = result.whenComplete((_, problem) -> {
+            if (problem != null && Thread.currentThread() != thread) {
+                thread.interrupt();
+            }
+        });
+        return result;
+    }
+
+    /** Returns whether work ends within a time, in any way. The work continues after that time. */
+    public static CompletableFuture<Boolean> endsWithin(Duration time, CompletableFuture<?> work) {
+        return work.handle((_, _) -> true).completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**

@@ -5,12 +5,12 @@ import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.cluster.Cluster;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Answers;
 import io.kmirrord.statetopic.kafka.ConnectionCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** An Admin client of a cluster that need not run kmirrord, whose failures become errors of a command. For one thread. */
 public final class AdminSession implements AutoCloseable {
@@ -33,9 +33,7 @@ public final class AdminSession implements AutoCloseable {
         try {
             CompletableFuture<String> id =
                     Answers.future(session.cluster().admin().describeCluster().clusterId());
-            boolean responded = id.handle((value, problem) -> true)
-                    .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                    .join();
+            boolean responded = Parallel.endsWithin(PATIENCE, id).join();
             List<String> problems = responded ? List.of() : ConnectionCheck.explain(config);
             if (!problems.isEmpty() && !id.isDone()) {
                 throw CliError.UNREACHABLE.with(String.join("; ", problems));

@@ -5,6 +5,7 @@ import io.kmirrord.statetopic.StateTopic;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.StateTopicException;
 import io.kmirrord.statetopic.client.StateClients;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.ConnectionCheck;
 import io.kmirrord.statetopic.permission.Authorizer;
 import io.kmirrord.statetopic.permission.KafkaAuthorizer;
@@ -12,7 +13,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -78,10 +78,7 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
     }
 
     private StateTopic await(CompletableFuture<StateTopic> opening, StateTopicConfig config) {
-        boolean answered = opening.handle((topic, problem) -> true)
-                .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .join();
-        if (!answered) {
+        if (!Parallel.endsWithin(PATIENCE, opening).join()) {
             try {
                 ConnectionCheck.explain(config).forEach(problem -> notes.accept("no response yet from " + problem));
             } catch (StateTopicException e) {

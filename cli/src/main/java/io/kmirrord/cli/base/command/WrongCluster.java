@@ -9,7 +9,7 @@ import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.operation.Invocation;
 import io.kmirrord.cli.base.operation.Peers;
 import io.kmirrord.statetopic.StateTopicConfig;
-import io.kmirrord.statetopic.kafka.Threads;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.permission.Authorizer;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -73,14 +72,12 @@ final class WrongCluster implements Destinations {
         if (watched.get() || !address(config).equals(address(call.cluster().config())) || watched.getAndSet(true)) {
             return open.get();
         }
-        CompletableFuture<Destination> opening = inBackground(open);
+        CompletableFuture<Destination> opening = Parallel.start("mirrorctl-open", open);
         CompletableFuture<Boolean> ended = opening.handle((opened, problem) -> true);
-        if (!ended.copy()
-                .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                .join()) {
+        if (!Parallel.endsWithin(PATIENCE, ended).join()) {
             // The other clusters can be lost, and must not delay a failover on this one.
-            CompletableFuture<Optional<MirrorSearch.Found>> searching =
-                    inBackground(() -> responds(config) || ended.isDone() ? Optional.empty() : search.run());
+            CompletableFuture<Optional<MirrorSearch.Found>> searching = Parallel.start(
+                    "mirrorctl-search", () -> responds(config) || ended.isDone() ? Optional.empty() : search.run());
             CompletableFuture.anyOf(ended, searching).join();
             found = searching.getNow(Optional.empty());
         }
@@ -99,11 +96,6 @@ final class WrongCluster implements Destinations {
 
     private static String address(StateTopicConfig config) {
         return String.valueOf(config.clientProperties().get("bootstrap.servers"));
-    }
-
-    private static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(
-                work, task -> Threads.daemon("mirrorctl-open", task).start());
     }
 
     /** Tells a cluster that is slow to open, for example because its state topic is large, from one that is unreachable. */

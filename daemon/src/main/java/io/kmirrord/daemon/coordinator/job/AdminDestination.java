@@ -168,8 +168,8 @@ public record AdminDestination(Cluster cluster, ProducerIdDrain drain, Map<Strin
         Described described = describe(names);
         Collection<Node> running = cluster.brokers();
         ReplicaConfigs replicas = new ReplicaConfigs(client, plainTopic);
-        Map<String, ReplicaViews> all = Calls.await(
-                () -> Calls.start(() -> replicas.read(described.topics().values(), running)));
+        Map<String, ReplicaViews> all =
+                Calls.detached(() -> replicas.read(described.topics().values(), running));
         described.unreadable().keySet().forEach(name -> all.put(name, ReplicaViews.UNREAD));
         return all;
     }

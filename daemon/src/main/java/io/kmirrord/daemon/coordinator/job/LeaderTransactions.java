@@ -34,9 +34,7 @@ record LeaderTransactions(Cluster cluster, Map<String, Object> client) {
                 .unless(Problems::isSilence, Cluster::brokers)
                 .orElse(List.of());
         LeaderQuery query = new LeaderQuery(client, TransactionQuery.RESOURCE);
-        // Kafka's network client ignores an interrupt, so it gets a thread of its own.
-        Map<TopicPartition, Boolean> found =
-                Calls.await(() -> Calls.start(() -> query.send(brokers, partitions, deadline.left())));
+        Map<TopicPartition, Boolean> found = Calls.detached(() -> query.send(brokers, partitions, deadline.left()));
         Set<TopicPartition> rest = new HashSet<>(partitions);
         rest.removeAll(found.keySet());
         Duration left = deadline.left();

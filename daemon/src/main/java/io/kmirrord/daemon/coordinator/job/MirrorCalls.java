@@ -75,7 +75,7 @@ public record MirrorCalls(
     public DestinationAccess.Nodes nodes() {
         DestinationAccess.Nodes nodes = parts.destination().nodes();
         Set<Integer> controllers = downNodes().toCheck(nodes).controllers();
-        Map<Integer, String> unguarded = await(() -> parts.controller().check(controllers));
+        Map<Integer, String> unguarded = parts.controller().check(controllers);
         return new DestinationAccess.Nodes(
                 nodes.addresses(), nodes.controllers(), unguarded, nodes.fenced(), nodes.silent());
     }

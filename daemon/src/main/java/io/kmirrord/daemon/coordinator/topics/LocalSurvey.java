@@ -6,7 +6,6 @@ import static io.kmirrord.daemon.threads.Calls.await;
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
 import io.kmirrord.bridge.truncation.TruncationForecast;
-import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
@@ -193,19 +192,12 @@ final class LocalSurvey {
     TruncationForecast forecast(LocalRecords local) {
         List<Map.Entry<TopicPartition, Long>> cuts = List.copyOf(local.cuts().entrySet());
         Map<String, Obstacle> found = new HashMap<>();
-        for (int from = 0; from < cuts.size(); from += TruncationQuery.MAX_PER_REQUEST) {
-            List<Map.Entry<TopicPartition, Long>> part =
-                    cuts.subList(from, Math.min(cuts.size(), from + TruncationQuery.MAX_PER_REQUEST));
-            List<Obstacle> results = await(() -> calls.parts()
-                    .controller()
-                    .checkTruncations(part.stream().map(this::truncation).toList()));
-            for (int i = 0; i < part.size(); i++) {
-                found.put(
-                        part.get(i).getKey().toString(),
-                        results.get(i)
-                                .writtenAfter(
-                                        contactsMs.getOrDefault(part.get(i).getKey(), 0L)));
-            }
+        List<Obstacle> results = calls.parts()
+                .controller()
+                .checkTruncations(cuts.stream().map(this::truncation).toList());
+        for (int i = 0; i < cuts.size(); i++) {
+            TopicPartition partition = cuts.get(i).getKey();
+            found.put(partition.toString(), results.get(i).writtenAfter(contactsMs.getOrDefault(partition, 0L)));
         }
         Optional<String> waiting = new TruncationForecast(found).waiting();
         if (waiting.isPresent()) {

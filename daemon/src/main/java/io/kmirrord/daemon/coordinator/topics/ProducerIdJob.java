@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.threads.Calls.await;
-
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
 import io.kmirrord.daemon.coordinator.job.DownNodes;
@@ -15,7 +13,6 @@ import io.kmirrord.model.settings.Plural;
 import io.kmirrord.statemachine.RefusalCode;
 import io.kmirrord.statemachine.decision.ProducerIdRange;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,10 +90,7 @@ record ProducerIdJob(MirrorCalls calls, DestinationAccess.Nodes nodes, long expi
     private long reserve(long next) {
         Duration within = atMost(ANSWER);
         try {
-            return await(() -> calls.parts()
-                    .controller()
-                    .reserveProducerIds(next)
-                    .orTimeout(within.toMillis(), TimeUnit.MILLISECONDS));
+            return calls.parts().controller().reserveProducerIds(next, within);
         } catch (NoAnswerException e) {
             throw new RefusedException(
                     RefusalCode.PRODUCER_IDS_NOT_RESERVED,

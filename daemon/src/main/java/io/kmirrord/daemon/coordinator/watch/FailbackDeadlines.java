@@ -3,7 +3,6 @@ package io.kmirrord.daemon.coordinator.watch;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.Truncation;
-import io.kmirrord.bridge.truncation.TruncationQuery;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.sync.PresentStates;
 import io.kmirrord.daemon.coordinator.sync.ReportWriter;
@@ -200,12 +199,8 @@ public final class FailbackDeadlines {
                 .filter(one -> one.getValue().position() != null)
                 .map(one -> new Truncation(topicId, one.getKey(), one.getValue().openedAt()))
                 .toList();
-        Obstacle worst = Obstacle.NONE;
-        for (int from = 0; from < all.size(); from += TruncationQuery.MAX_PER_REQUEST) {
-            List<Truncation> part = all.subList(from, Math.min(all.size(), from + TruncationQuery.MAX_PER_REQUEST));
-            worst = Calls.await(() -> calls.parts().controller().checkTruncations(part)).stream()
-                    .reduce(worst, Obstacle::or);
-        }
+        Obstacle worst =
+                calls.parts().controller().checkTruncations(all).stream().reduce(Obstacle.NONE, Obstacle::or);
         return worst.writtenAfter(uncleanedMs).kind();
     }
 

@@ -210,11 +210,13 @@ final class Connections implements AutoCloseable {
 
     private TopicConfigs configs(Role role, String topic) throws InterruptedException {
         ClusterConfigs cluster = role == Role.MIRROR ? admin.configs() : configsHere;
-        return required(
-                Objects.requireNonNull(
-                        await(Calls.start(() -> cluster.read(Set.of(topic)))).get(topic)),
-                role,
-                topic);
+        return required(read(cluster, topic), role, topic);
+    }
+
+    /** Reads a topic's configs, and fails as {@link #await} does. */
+    static ConfigAnswer read(ClusterConfigs cluster, String topic) throws InterruptedException {
+        return Objects.requireNonNull(
+                await(Calls.start(() -> cluster.read(Set.of(topic)))).get(topic));
     }
 
     private TopicConfigs required(ConfigAnswer answer, Role role, String topic) {

@@ -4,11 +4,8 @@ package io.kmirrord.daemon.datapath.verify;
 import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
-import io.kmirrord.daemon.threads.Calls;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a source topic's configs once for all partitions of a round. For one thread, which the calls block. */
@@ -44,8 +41,7 @@ final class SourceCompaction {
     }
 
     private ConfigAnswer read(String topic) throws InterruptedException {
-        ConfigAnswer response = Objects.requireNonNull(
-                Connections.await(Calls.start(() -> source.read(Set.of(topic)))).get(topic));
+        ConfigAnswer response = Connections.read(source, topic);
         known.put(topic, response);
         return response;
     }

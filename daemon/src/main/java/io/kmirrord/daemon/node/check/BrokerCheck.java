@@ -35,7 +35,8 @@ import org.apache.kafka.common.protocol.Errors;
 /** Fetches from each broker that leads a topic, as replication does. Confined to one thread; blocks. */
 record BrokerCheck(WireClient client, Grantee grantee, Findings findings) {
     private static final FetchOptions NOTHING = new FetchOptions(0, 0, 1 << 20);
-    private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final Duration BACKOFF = Duration.ofMillis(250);
     static final String READ = Permission.READ_TOPICS.hint(Role.MIRROR);
@@ -182,7 +183,7 @@ record BrokerCheck(WireClient client, Grantee grantee, Findings findings) {
         }
     }
 
-    private static <T> T await(CompletableFuture<T> response) {
-        return response.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS).join();
+    static <T> T await(CompletableFuture<T> response) {
+        return response.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 }

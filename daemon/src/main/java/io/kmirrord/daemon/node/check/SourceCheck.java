@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.node.check;
 
+import static io.kmirrord.daemon.node.check.BrokerCheck.await;
+
 import io.kmirrord.daemon.coordinator.sync.acls.AclAnswer;
 import io.kmirrord.daemon.coordinator.sync.acls.AclRefusal;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
@@ -17,6 +19,7 @@ import io.kmirrord.daemon.source.SourceViews;
 import io.kmirrord.daemon.source.profile.ProfileException;
 import io.kmirrord.daemon.source.profile.SourceProfile;
 import io.kmirrord.daemon.threads.Calls;
+import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.permission.Permission;
 import io.kmirrord.model.permission.Role;
 import io.kmirrord.model.settings.MirrorSettings;
@@ -30,7 +33,6 @@ import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.statetopic.OrderAdvice;
 import io.kmirrord.statetopic.TopicPatterns;
 import io.kmirrord.statetopic.kafka.Login;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +43,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
@@ -52,7 +53,6 @@ import org.jspecify.annotations.Nullable;
  * leads one of its topics. Then tests all permissions on both clusters. Changes nothing. Confined to one thread; blocks.
  */
 final class SourceCheck {
-    private static final long ANSWER_MS = Duration.ofSeconds(15).toMillis();
     /** If there are many topics, only the first ones are tried: a permission is seldom missing on just one. */
     private static final int MOST_TOPICS = 500;
     /** Old brokers take two round trips for each group. */
@@ -146,10 +146,6 @@ final class SourceCheck {
     static String counted(Set<String> tried, String stateTopic) {
         int count = tried.size() - (tried.contains(stateTopic) ? 1 : 0);
         return (count == MOST_TOPICS ? "the first " : "") + Plural.of(count, "topic");
-    }
-
-    private static <T> T await(CompletableFuture<T> answer) {
-        return answer.orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS).join();
     }
 
     private BrokerCheck brokers(SourceConnection connection) {
@@ -271,7 +267,7 @@ final class SourceCheck {
         try {
             Map<String, ConfigAnswer> answers = names.isEmpty()
                     ? Map.of()
-                    : await(Calls.start(() -> admin.configs().read(names)));
+                    : Calls.within(BrokerCheck.TIMEOUT, () -> admin.configs().read(names));
             answers.forEach((topic, answer) -> {
                 if (answer.refusal() != null) {
                     findings.topic(
@@ -295,7 +291,8 @@ final class SourceCheck {
             return;
         }
         try {
-            GroupList list = await(Calls.start(() -> admin.groups().list(scope)));
+            GroupList list =
+                    Calls.within(BrokerCheck.TIMEOUT, () -> admin.groups().list(scope));
             if (!list.problems().isEmpty()) {
                 findings.add(
                         "groups",
@@ -314,7 +311,8 @@ final class SourceCheck {
             Set<String> tried =
                     scope.of(list).stream().sorted().limit(MOST_GROUPS).collect(Collectors.toSet());
             for (String group : new TreeSet<>(
-                    await(Calls.start(() -> admin.groups().offsets(tried))).denied())) {
+                    Calls.within(BrokerCheck.TIMEOUT, () -> admin.groups().offsets(tried))
+                            .denied())) {
                 findings.topic(
                         "group " + group,
                         "DESCRIBE",
@@ -331,7 +329,8 @@ final class SourceCheck {
             return;
         }
         try {
-            AclAnswer answer = await(Calls.start(() -> admin.acls().acls().read()));
+            AclAnswer answer =
+                    Calls.within(BrokerCheck.TIMEOUT, () -> admin.acls().acls().read());
             AclRefusal refusal = answer.refusal();
             if (refusal != null) {
                 findings.add(
@@ -349,7 +348,8 @@ final class SourceCheck {
     private void admin(String what, RuntimeException problem) {
         findings.add(
                 what,
-                PartitionFailures.of(problem).detail(),
+                PartitionFailures.of(problem instanceof NoAnswerException failed ? failed.reason() : problem)
+                        .detail(),
                 "if records can be fetched, make the brokers' advertised addresses reachable from this host;"
                         + " see address.map in docs/deploy/sources.md");
     }

@@ -11,8 +11,10 @@ import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.model.settings.SettingsException;
 import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.statetopic.StateTopicConfig;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Problems;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +86,7 @@ final class Peers implements AutoCloseable {
         CompletableFuture<?>[] readings = peers.values().stream()
                 .flatMap(peer -> Stream.ofNullable(peer.reading))
                 .toArray(CompletableFuture[]::new);
-        Calls.await(() -> CompletableFuture.allOf(readings)
-                .handle((_, _) -> true)
-                .completeOnTimeout(false, PATIENCE_S, TimeUnit.SECONDS));
+        Calls.await(() -> Parallel.endsWithin(Duration.ofSeconds(PATIENCE_S), CompletableFuture.allOf(readings)));
         Map<String, Map<UUID, PeerTopic>> found = new TreeMap<>();
         peers.forEach((name, peer) -> {
             CompletableFuture<Map<UUID, PeerTopic>> reading = peer.reading;

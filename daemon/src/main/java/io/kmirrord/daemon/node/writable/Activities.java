@@ -4,7 +4,9 @@ package io.kmirrord.daemon.node.writable;
 import io.kmirrord.bridge.client.BridgeClient;
 import io.kmirrord.bridge.wire.Request;
 import io.kmirrord.bridge.wire.Response;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.model.stage.MirroredTopics;
+import io.kmirrord.model.view.StateView;
 import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statetopic.Health;
 import io.kmirrord.statetopic.StateTopic;
@@ -18,11 +20,10 @@ import java.util.function.Supplier;
 /**
  * Reads the {@link Activity} of mirrors from the state topic and the local bridge. Thread-safe.
  *
- * @param topicIds lists the topics of this cluster
+ * @param topicIds lists the topics of this cluster; blocks
  * @param nowMs wall clock
  */
-public record Activities(
-        StateTopic topic, BridgeClient bridge, Supplier<CompletableFuture<Set<UUID>>> topicIds, LongSupplier nowMs) {
+public record Activities(StateTopic topic, BridgeClient bridge, Supplier<Set<UUID>> topicIds, LongSupplier nowMs) {
     private record Topics(List<DesiredTopic> all, Set<String> drilled, Set<String> retired) {
         Topics among(Set<UUID> ids) {
             return new Topics(
@@ -41,34 +42,31 @@ public record Activities(
             return CompletableFuture.failedFuture(
                     new IllegalStateException("state topic not healthy: " + health.text()));
         }
-        return topic.read(view -> selector.in(view)
-                        .map(mirror -> new Topics(
-                                List.copyOf(view.topics(mirror).values()),
-                                view.drilled(mirror),
-                                MirroredTopics.plainlyStopped(view, mirror)))
-                        .orElseGet(() -> new Topics(List.of(), Set.of(), Set.of())))
-                .thenCompose(this::judgeExisting);
+        return Calls.start(() -> judgeExisting(Calls.await(() -> topic.read(view -> topics(view, selector)))));
+    }
+
+    private static Topics topics(StateView view, MirrorSelector selector) {
+        return selector.in(view)
+                .map(mirror -> new Topics(
+                        List.copyOf(view.topics(mirror).values()),
+                        view.drilled(mirror),
+                        MirroredTopics.plainlyStopped(view, mirror)))
+                .orElseGet(() -> new Topics(List.of(), Set.of(), Set.of()));
     }
 
     /** A deleted topic keeps its fence until the cleanup, and never opens. */
-    private CompletableFuture<Activity> judgeExisting(Topics topics) {
-        return judge(topics)
-                .thenCompose(
-                        activity -> activity.role() == Activity.Role.OPENING || activity.role() == Activity.Role.CLOSED
-                                ? topicIds.get().thenApply(topics::among).thenCompose(this::judge)
-                                : CompletableFuture.completedFuture(activity));
+    private Activity judgeExisting(Topics topics) {
+        Activity activity = judge(topics);
+        return activity.role() == Activity.Role.OPENING || activity.role() == Activity.Role.CLOSED
+                ? judge(topics.among(topicIds.get()))
+                : activity;
     }
 
-    private CompletableFuture<Activity> judge(Topics topics) {
-        return bridge.send(new Request.Describe(List.of()), Response.Description.class)
-                .thenCombine(
-                        bridge.send(new Request.DescribeHolds(List.of()), Response.Holds.class),
-                        (node, held) -> Activity.of(
-                                topics.all(),
-                                topics.drilled(),
-                                topics.retired(),
-                                node.fences(),
-                                held.holds(),
-                                nowMs.getAsLong()));
+    private Activity judge(Topics topics) {
+        var node = bridge.send(new Request.Describe(List.of()), Response.Description.class);
+        var holds = Calls.await(() -> bridge.send(new Request.DescribeHolds(List.of()), Response.Holds.class))
+                .holds();
+        var fences = Calls.await(() -> node).fences();
+        return Activity.of(topics.all(), topics.drilled(), topics.retired(), fences, holds, nowMs.getAsLong());
     }
 }

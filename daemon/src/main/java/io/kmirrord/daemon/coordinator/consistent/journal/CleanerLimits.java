@@ -7,6 +7,7 @@ import io.kmirrord.bridge.wire.MirrorRef;
 import io.kmirrord.bridge.wire.Response;
 import io.kmirrord.bridge.wire.TopicIdPartition;
 import io.kmirrord.daemon.controller.ControllerCalls;
+import io.kmirrord.daemon.threads.Calls;
 import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.protocol.net.Futures;
@@ -93,7 +94,7 @@ public final class CleanerLimits {
                         ids.add(new TopicIdPartition(id, partition.partition()));
                     });
         }
-        List<Long> present = await("the cleaner limits cannot be read", () -> controller.cleanerLimits(ids));
+        List<Long> present = Calls.explained("the cleaner limits cannot be read", () -> controller.cleanerLimits(ids));
         Map<TopicPartition, Long> limits = new HashMap<>();
         for (int at = 0; at < known.size(); at++) {
             if (present.get(at) != Response.CleanerLimits.NONE) {

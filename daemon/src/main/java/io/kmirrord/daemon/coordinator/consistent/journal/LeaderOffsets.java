@@ -6,13 +6,13 @@ import static io.kmirrord.daemon.threads.Calls.await;
 import io.kmirrord.protocol.ListedOffset;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.WireClient;
+import io.kmirrord.statetopic.cluster.Parallel;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -55,9 +55,8 @@ public final class LeaderOffsets {
 
         /** Waits up to the given time, and returns the offsets that the leaders have reported by then. */
         public Map<TopicPartition, Long> within(Duration time) {
-            await(() -> CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
-                    .handle((all, problem) -> true)
-                    .completeOnTimeout(false, time.toMillis(), TimeUnit.MILLISECONDS));
+            await(() -> Parallel.endsWithin(
+                    time, CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))));
             Map<TopicPartition, Long> offsets = new HashMap<>();
             responses.forEach((partitions, response) -> {
                 if (!response.isDone()) {

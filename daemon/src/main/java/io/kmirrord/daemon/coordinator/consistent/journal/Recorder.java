@@ -21,6 +21,7 @@ import io.kmirrord.protocol.ChannelSecurity.Session;
 import io.kmirrord.protocol.ClusterMetadata;
 import io.kmirrord.protocol.OffsetSpec;
 import io.kmirrord.protocol.TopicSelection;
+import io.kmirrord.statetopic.cluster.Parallel;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -344,7 +344,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     private static @Nullable ClusterMetadata arrived(CompletableFuture<ClusterMetadata> metadata, Duration wait) {
-        await(() -> metadata.handle((_, _) -> true).completeOnTimeout(false, wait.toMillis(), TimeUnit.MILLISECONDS));
+        await(() -> Parallel.endsWithin(wait, metadata));
         return metadata.isDone() ? response(metadata) : null;
     }
 
