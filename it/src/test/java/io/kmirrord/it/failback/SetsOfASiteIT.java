@@ -70,11 +70,10 @@ final class SetsOfASiteIT {
             commit(source, name + "-stock", "first", partition("stock"));
             commitOffset(source, reader("clicks"), partition("clicks"), 1);
             commitOffset(source, reader("stock"), partition("stock"), 1);
-            // The test is longer than the default window.
             sites.run(
                     ExitCode.OK,
                     ("west create %1$s --source east --topics %1$s-.* --set groups.include=%1$s-.* --set replication.factor=3"
-                                    + " --set consistent.failover.window.ms=600000 --set groups.sync.interval.ms=3600000")
+                                    + " --set groups.sync.interval.ms=3600000")
                             .formatted(name));
             sites.run(ExitCode.OK, "west start " + name);
             sites.run(ExitCode.OK, "west sync " + name);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which logs count as transactional. */
+/** A log counts as transactional by its producers or by its last batch. */
 final class LeaderLogsTest {
     private final PartitionLine line = TestedLine.create().partition();
 
