@@ -133,6 +133,7 @@ final class FlinkAndSparkIT {
         List<String> input = new ArrayList<>(EXPECTED);
         input.addAll(tour.write("east", INPUT, "replicated"));
         tour.requireValues("west", INPUT, input);
+        tour.awaitRate(INPUT);
         tour.awaitRecoveryPoint();
         tour.lag("jobs-.*");
         tour.write("east", INPUT, "lost");
