@@ -115,7 +115,8 @@ final class PrintedCommandsTest extends FailedOverClusters {
             east.state.seed(
                     new StateRecord(
                             new RecordKey.Operation("west", verb),
-                            new RecordValue.Operation(verb, List.of(), "ann", "host", "0.4.0", FakeCluster.NOW_MS, 0)),
+                            new RecordValue.Operation(
+                                    verb, List.of(), "ann", "host", "0.4.0", FakeCluster.NOW_MS, 0, false)),
                     new StateRecord(
                             new RecordKey.OperationOutcome("west", verb),
                             new RecordValue.Outcome(

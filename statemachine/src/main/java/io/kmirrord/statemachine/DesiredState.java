@@ -29,34 +29,9 @@ public record DesiredState(
         @Nullable Rewind rewind,
         long offsetGap) {
 
-    /** Creates a desired state without an offset gap. */
-    public DesiredState(
-            long generation,
-            int revision,
-            Desired state,
-            boolean overwriteLocal,
-            boolean confirmCut,
-            Map<Integer, Long> seenEnds,
-            Map<Integer, Long> chosenStarts,
-            @Nullable Rewind rewind) {
-        this(generation, revision, state, overwriteLocal, confirmCut, seenEnds, chosenStarts, rewind, 0);
-    }
-
-    /** Creates a desired state without a rewind. */
-    public DesiredState(
-            long generation,
-            int revision,
-            Desired state,
-            boolean overwriteLocal,
-            boolean confirmCut,
-            Map<Integer, Long> seenEnds,
-            Map<Integer, Long> chosenStarts) {
-        this(generation, revision, state, overwriteLocal, confirmCut, seenEnds, chosenStarts, null);
-    }
-
     /** Creates a desired state without bounds, of a topic that is replicated in full. */
     public DesiredState(long generation, int revision, Desired state, boolean overwriteLocal, boolean confirmCut) {
-        this(generation, revision, state, overwriteLocal, confirmCut, Map.of(), Map.of());
+        this(generation, revision, state, overwriteLocal, confirmCut, Map.of(), Map.of(), null, 0);
     }
 
     public DesiredState {

@@ -81,14 +81,9 @@ public sealed interface Event {
      */
     record CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction, long sparedBelow)
             implements Result {
-        /** Creates the result for a truncation that is salvaged in full. */
-        public CutMeasured(EffectId id, long bytes, int nextEpoch, long ownRecords, String compaction) {
-            this(id, bytes, nextEpoch, ownRecords, compaction, 0);
-        }
-
         /** Creates the result for a truncation that removes no control record. */
         public CutMeasured(EffectId id, long bytes, int nextEpoch) {
-            this(id, bytes, nextEpoch, 0, "");
+            this(id, bytes, nextEpoch, 0, "", 0);
         }
     }
 
@@ -110,12 +105,7 @@ public sealed interface Event {
      *
      * @param commonEnd offset after the last batch that is equal in both; -1 if none was found
      */
-    record TailCompared(EffectId id, Tail tail, long commonEnd) implements Result {
-        /** Creates the result of a comparison that found no equal batch, or whose position does not matter. */
-        public TailCompared(EffectId id, Tail tail) {
-            this(id, tail, -1);
-        }
-    }
+    record TailCompared(EffectId id, Tail tail, long commonEnd) implements Result {}
 
     /** The controller wrote the epoch; the resulting leadership arrives as {@link LeadershipGained}. */
     record EpochRaised(EffectId id) implements Result {}
@@ -170,12 +160,8 @@ public sealed interface Event {
      */
     record SourceDiverged(EffectId id, Divergence divergence, String detail, long offset, int lastEpoch)
             implements Result {
-        public SourceDiverged(EffectId id, Divergence divergence, String detail, long offset) {
-            this(id, divergence, detail, offset, -1);
-        }
-
         public SourceDiverged(EffectId id, Divergence divergence, String detail) {
-            this(id, divergence, detail, -1);
+            this(id, divergence, detail, -1, -1);
         }
     }
 

@@ -35,27 +35,6 @@ public record Settings(
     /** The maximum age of the recorded contact time while the partition is caught up. */
     private static final long CONTACT_MS = 900_000;
 
-    /** Creates the settings of a mirror without consistent failover. */
-    public Settings(
-            CutLimits limits,
-            RetryPolicy retry,
-            boolean supportUncleanElection,
-            OnGap onGap,
-            OnLongPause onLongPause,
-            boolean compacted,
-            long shrinkDelayMs) {
-        this(
-                limits,
-                retry,
-                supportUncleanElection,
-                onGap,
-                onLongPause,
-                compacted,
-                shrinkDelayMs,
-                0,
-                shrinkDelayMs == 0 ? History.FOLLOWED : History.KEPT);
-    }
-
     /** Returns the settings of a topic that follows every deletion immediately. */
     public Settings followingDeletions() {
         return with(0, History.FOLLOWED);

@@ -34,21 +34,9 @@ public sealed interface SourcePosition {
             Continuity.@Nullable Proof proof,
             boolean unverified)
             implements SourcePosition {
-        /** Creates the position of a log that is not suspected to differ. */
-        public Known(
-                int lme,
-                long lmo,
-                long contactMs,
-                long chosenStart,
-                int mirroredBelowEpoch,
-                long unfollowedBelow,
-                OffsetGaps offsetGaps) {
-            this(lme, lmo, contactMs, chosenStart, mirroredBelowEpoch, unfollowedBelow, offsetGaps, null, false);
-        }
-
         /** Creates the position of a log that was replicated in full. */
         public Known(int lme, long lmo, long contactMs) {
-            this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE);
+            this(lme, lmo, contactMs, 0, -1, 0, OffsetGaps.NONE, null, false);
         }
 
         /** See {@link Position#wasEmpty}. */

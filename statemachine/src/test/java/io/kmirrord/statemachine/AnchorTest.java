@@ -22,13 +22,13 @@ final class AnchorTest {
 
     /** Starts at offset 200 under source epoch 5; then the source reports that this epoch ends at 100. */
     private static Walk afterAnUncleanElection(Map<Integer, Long> chosen, long sourceStart) {
-        DesiredState desired = new DesiredState(1, 0, Desired.MIRRORING, false, false, Map.of(), chosen);
+        DesiredState desired = new DesiredState(1, 0, Desired.MIRRORING, false, false, Map.of(), chosen, null, 0);
         Walk walk = prepared(new Walk().lead(20, desired), 5, sourceStart, 200, Walk.EMPTY)
                 .result(id -> new Event.CutDone(id, 200))
                 .result(Event.BarrierReached::new)
                 .tail(Tail.ABSENT);
         assertThat(walk.recorded().memory().anchor().epochAt(200)).isEqualTo(5);
-        return walk.result(id -> new Event.SourceDiverged(id, Divergence.BELOW_START, "lost", 100));
+        return walk.result(id -> new Event.SourceDiverged(id, Divergence.BELOW_START, "lost", 100, -1));
     }
 
     @Test

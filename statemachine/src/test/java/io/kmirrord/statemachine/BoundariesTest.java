@@ -26,7 +26,7 @@ final class BoundariesTest {
         Rewind rewind =
                 new Rewind(Map.of(Walk.PARTITION.partition(), new Rewind.Target(end, lastEpoch, List.of())), false);
         return Walk.mirroring()
-                .request(new DesiredState(1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), rewind))
+                .request(new DesiredState(1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), rewind, 0))
                 .stopAt(log.leo())
                 .described(log);
     }
@@ -106,7 +106,7 @@ final class BoundariesTest {
     @Test
     void aConfirmationCoversTheLastRecordThatTheOperatorWasShown() {
         DesiredState confirmed = new DesiredState(
-                1, 0, Desired.MIRRORING, false, true, Map.of(Walk.PARTITION.partition(), 80L), Map.of());
+                1, 0, Desired.MIRRORING, false, true, Map.of(Walk.PARTITION.partition(), 80L), Map.of(), null, 0);
         Function<Long, Walk> endingAt =
                 end -> failingBack(confirmed, new SourcePosition.Known(5, 60, 0), log(end, new EpochStart(5, 0)))
                         .result(id -> new Event.EpochAnswered(id, 5, 60))

@@ -25,7 +25,7 @@ final class ContinuityTest {
     }
 
     private static Walk uncompared(Walk walk) {
-        return walk.result(id -> new Event.SourceDiverged(id, Divergence.UNCOMPARED, "gone", 60));
+        return walk.result(id -> new Event.SourceDiverged(id, Divergence.UNCOMPARED, "gone", 60, -1));
     }
 
     private static Walk remedied(Walk failed) {

@@ -37,7 +37,7 @@ final class DrillEndTest {
 
     @Test
     void consentDoesNotEmptyACompactedLog() {
-        Walk walk = drilled().result(id -> new Event.CutMeasured(id, 900, 0, 0, "the cleaner has passed"));
+        Walk walk = drilled().result(id -> new Event.CutMeasured(id, 900, 0, 0, "the cleaner has passed", 0));
         assertThat(((PartitionState.Failed) walk.state()).failure().code()).isEqualTo(FailureCode.CUT_TO_EMPTY);
     }
 

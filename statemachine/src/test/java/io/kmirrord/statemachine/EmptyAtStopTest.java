@@ -89,7 +89,7 @@ final class EmptyAtStopTest {
 
     @Test
     void aFailbackAfterAnEarlierStopOfThisClusterIsJudgedByTheSourcesStop() {
-        SourcePosition later = new SourcePosition.Known(-1, 60, 0, 0, 2 * E, 0, OffsetGaps.NONE);
+        SourcePosition later = new SourcePosition.Known(-1, 60, 0, 0, 2 * E, 0, OffsetGaps.NONE, null, false);
         requireSalvagedAndEmptied(
                 restarted(stopped(20, 5), later, log(60, 63, E)),
                 63,
@@ -130,7 +130,7 @@ final class EmptyAtStopTest {
         Walk large = restarted(stopped(0, -1), ABSENT, log(0, 500, E)).result(id -> new Event.CutMeasured(id, 900, 0));
         assertThat(failure(large)).isEqualTo(FailureCode.CUT_OVER_LIMIT);
         Walk late = stopped(0, -1)
-                .request(new DesiredState(2, 0, Desired.MIRRORING, false, false, Map.of(3, 2L), Map.of()))
+                .request(new DesiredState(2, 0, Desired.MIRRORING, false, false, Map.of(3, 2L), Map.of(), null, 0))
                 .position(ABSENT, 5)
                 .fenced()
                 .described(log(0, 3, E));

@@ -68,7 +68,7 @@ final class FormerSourceTest {
     @ParameterizedTest
     @CsvSource({"0, 1", "3, 3", "10, 6"})
     void itsOwnLaterStartIsIntendedOnlyWhereItsMirrorHadNotFollowedDeletions(long unfollowedBelow, long intended) {
-        SourcePosition stop = new SourcePosition.Known(2, 10, 0, 0, -1, unfollowedBelow, OffsetGaps.NONE);
+        SourcePosition stop = new SourcePosition.Known(2, 10, 0, 0, -1, unfollowedBelow, OffsetGaps.NONE, null, false);
         Walk walk = new Walk()
                 .lead(3, Walk.desired(1, 0, Desired.MIRRORING), DELAYED, null, null)
                 .result(id -> new Event.PositionRead(id, stop, "source-cluster", EPOCH, 1, 900))

@@ -5,6 +5,7 @@ import static io.kmirrord.statemachine.Walk.desired;
 import static io.kmirrord.statemachine.Walk.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.Settings.History;
 import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -21,7 +22,15 @@ final class LongPauseTest {
 
     private static Settings settings(Settings.OnLongPause onLongPause) {
         return new Settings(
-                Walk.SETTINGS.limits(), Walk.SETTINGS.retry(), false, Settings.OnGap.CONTINUE, onLongPause, true, 0);
+                Walk.SETTINGS.limits(),
+                Walk.SETTINGS.retry(),
+                false,
+                Settings.OnGap.CONTINUE,
+                onLongPause,
+                true,
+                0,
+                0,
+                History.FOLLOWED);
     }
 
     /** Returns a mirror partition of a compacted topic that has not caught up yet. */
@@ -77,7 +86,9 @@ final class LongPauseTest {
                 Settings.OnGap.CONTINUE,
                 Settings.OnLongPause.FAIL,
                 true,
-                0);
+                0,
+                0,
+                History.FOLLOWED);
         LocalLog compacted = new LocalLog(0, 60, 60, List.of(new EpochStart(5, 0)), true, true, List.of());
         Walk walk = missed(failedBackWithConsent(sparing))
                 .position(new SourcePosition.Absent(), 5)

@@ -116,7 +116,7 @@ final class MirroringTest {
         assertThat(gaps(walk)).isEqualTo(new Gaps(1, 40, 60, 100));
         walk.result(id -> new Event.CutDone(id, 100))
                 .result(Event.BarrierReached::new)
-                .result(id -> new Event.TailCompared(id, Tail.ABSENT));
+                .result(id -> new Event.TailCompared(id, Tail.ABSENT, -1));
         assertThat(walk.state()).isInstanceOf(Mirroring.class);
     }
 
@@ -136,7 +136,9 @@ final class MirroringTest {
                 Settings.OnGap.FAIL,
                 on.onLongPause(),
                 on.compacted(),
-                on.shrinkDelayMs());
+                on.shrinkDelayMs(),
+                0,
+                on.history());
         Walk walk = Walk.mirroring(noGaps).result(id -> new Event.GapFound(id, 60, 100));
         assertThat(failed(walk).failure().code()).isEqualTo(FailureCode.GAP);
         return walk.request(desired(1, 1, desired)).state().name();

@@ -161,7 +161,7 @@ final class PreparingTest {
     @CsvSource({"3, 50, 50", "3, 5, 10", "3, 900, 80", "4, 50, 10"})
     void replicationStartsAtTheChosenOffsetIfTheSourceHasIt(int partition, long chosen, long begins) {
         DesiredState later =
-                new DesiredState(1, 0, Desired.MIRRORING, false, false, Map.of(), Map.of(partition, chosen));
+                new DesiredState(1, 0, Desired.MIRRORING, false, false, Map.of(), Map.of(partition, chosen), null, 0);
         Walk walk = new Walk()
                 .lead(20, later)
                 .result(id -> new Event.PositionRead(id, new SourcePosition.Absent(), "source-cluster", 5, 10, 80))
@@ -172,7 +172,9 @@ final class PreparingTest {
 
     @Test
     void aFailbackKnowsTheStartOffsetOfTheSourcesMirror() {
-        Walk walk = new Walk().lead(3, START).position(new SourcePosition.Known(2, 6, 0, 4, -1, 0, OffsetGaps.NONE), E);
+        Walk walk = new Walk()
+                .lead(3, START)
+                .position(new SourcePosition.Known(2, 6, 0, 4, -1, 0, OffsetGaps.NONE, null, false), E);
         assertThat(walk.led().core().memory().chosenStart()).isEqualTo(4);
         assertThat(walk.led().core().reborn(Position.NOTHING).memory().chosenStart())
                 .as("whatever the source knows of it later")
@@ -181,7 +183,7 @@ final class PreparingTest {
 
     @Test
     void recordsWrittenAfterTheConfirmationPromptAreNotTruncated() {
-        DesiredState agreed = new DesiredState(1, 0, Desired.MIRRORING, true, true, Map.of(3, 7L), Map.of());
+        DesiredState agreed = new DesiredState(1, 0, Desired.MIRRORING, true, true, Map.of(3, 7L), Map.of(), null, 0);
         Walk walk = new Walk()
                 .lead(3, agreed)
                 .position(new SourcePosition.Known(2, 6, 0), E)
@@ -433,7 +435,7 @@ final class PreparingTest {
                 .described(new LocalLog(0, 8, 8, epochs, true, true, List.of(new ReplicaLog(1, cleaned))))
                 .result(id -> new Event.EpochAnswered(id, 2, 6))
                 .tail(Tail.EQUAL)
-                .result(id -> new Event.CutMeasured(id, 200, E, 0, compaction));
+                .result(id -> new Event.CutMeasured(id, 200, E, 0, compaction, 0));
         if (fullCopy) {
             assertThat(failure(walk)).isEqualTo(FailureCode.CUT_TO_EMPTY);
         } else {

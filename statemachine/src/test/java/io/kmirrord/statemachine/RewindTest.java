@@ -112,8 +112,8 @@ final class RewindTest {
 
     @Test
     void aPartitionWithoutATargetStopsWhereItIsAndWaits() {
-        DesiredState unlisted =
-                new DesiredState(1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), new Rewind(Map.of(), false));
+        DesiredState unlisted = new DesiredState(
+                1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), new Rewind(Map.of(), false), 0);
         Walk walk = marked(
                 Walk.mirroring().request(unlisted).stopAt(80).lead(E, unlisted).stopAt(80));
         assertThat(walk.recorded().rewound()).isTrue();

@@ -106,7 +106,7 @@ final class SourceStartTest {
     void aLogThatRestartsAtAGapHasNotCaughtUpAndIsNoLongerSuspected() {
         Walk caughtUp = Walk.mirroring()
                 .result(id -> new Event.FetchProgressed(id, 80, true))
-                .result(id -> new Event.SourceDiverged(id, Divergence.UNCOMPARED, "gone", 80));
+                .result(id -> new Event.SourceDiverged(id, Divergence.UNCOMPARED, "gone", 80, -1));
         assertThat(caughtUp.memory().continuity().excusedMs()).isPositive();
 
         Walk walk = prepared(caughtUp, 100)

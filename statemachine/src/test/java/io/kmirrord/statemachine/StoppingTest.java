@@ -61,8 +61,8 @@ final class StoppingTest {
     @Test
     void everyOtherStopWaitsForAllItsRecords() {
         Walk rewound = Walk.mirroring().request(Walk.rewind(1, 60, false)).stopAt(60);
-        DesiredState withoutTarget =
-                new DesiredState(1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), new Rewind(Map.of(), false));
+        DesiredState withoutTarget = new DesiredState(
+                1, 1, Desired.STOPPED, false, false, Map.of(), Map.of(), new Rewind(Map.of(), false), 0);
         Walk besideARewind = Walk.mirroring().request(withoutTarget).stopAt(60);
         Walk untouched = new Walk().lead(20, desired(1, 1, Desired.STOPPED)).stopAt(60);
         Walk overtaken =

@@ -3,7 +3,9 @@ package io.kmirrord.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kmirrord.statemachine.Settings.History;
 import io.kmirrord.statemachine.decision.CutLimits;
+import io.kmirrord.statemachine.decision.CutLimits.SalvageScope;
 import io.kmirrord.statemachine.decision.EpochStart;
 import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
@@ -22,13 +24,15 @@ final class Walk {
     static final PartitionId PARTITION = new PartitionId("west", new UUID(1, 2), 3);
     static final long START_MS = 1_000_000;
     static final Settings SETTINGS = new Settings(
-            new CutLimits(100, 10_000),
+            new CutLimits(100, 10_000, SalvageScope.ALL),
             new RetryPolicy(1_000, 60_000, 3, 0.2),
             false,
             Settings.OnGap.CONTINUE,
             Settings.OnLongPause.FAIL,
             true,
-            0);
+            0,
+            0,
+            History.FOLLOWED);
     static final LocalLog EMPTY = new LocalLog(0, 0, 0, List.of(), false, false, List.of(new ReplicaLog(1, -1)));
 
     /** A log of 80 records that clients have written, with a follower. */
@@ -55,17 +59,33 @@ final class Walk {
     /** STOPPED in the first generation, with a target after a batch of epoch 5, at which producer 7 commits. */
     static DesiredState rewind(int revision, long end, boolean open) {
         Rewind rewind = new Rewind(Map.of(PARTITION.partition(), new Rewind.Target(end, 5, List.of(7L))), open);
-        return new DesiredState(1, revision, Desired.STOPPED, false, false, Map.of(), Map.of(), rewind);
+        return new DesiredState(1, revision, Desired.STOPPED, false, false, Map.of(), Map.of(), rewind, 0);
     }
 
     static Settings withShrinkDelay() {
         return new Settings(
-                SETTINGS.limits(), SETTINGS.retry(), false, SETTINGS.onGap(), SETTINGS.onLongPause(), true, 1);
+                SETTINGS.limits(),
+                SETTINGS.retry(),
+                false,
+                SETTINGS.onGap(),
+                SETTINGS.onLongPause(),
+                true,
+                1,
+                0,
+                History.KEPT);
     }
 
     static Settings withUncleanSupport() {
         return new Settings(
-                SETTINGS.limits(), SETTINGS.retry(), true, SETTINGS.onGap(), SETTINGS.onLongPause(), false, 0);
+                SETTINGS.limits(),
+                SETTINGS.retry(),
+                true,
+                SETTINGS.onGap(),
+                SETTINGS.onLongPause(),
+                false,
+                0,
+                0,
+                History.FOLLOWED);
     }
 
     static LocalLog log(long leo, EpochStart... epochs) {
@@ -142,7 +162,7 @@ final class Walk {
     }
 
     Walk tail(Tail tail) {
-        return result(id -> new Event.TailCompared(id, tail));
+        return result(id -> new Event.TailCompared(id, tail, -1));
     }
 
     /** The last batch differs, and the logs are equal below an offset. */

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param untested why the lists may be incomplete
  */
 public record PermissionReport(List<ClusterGrants> clusters, List<String> untested) {
-    public static final PermissionReport NONE = new PermissionReport(List.of(), List.of());
 
     /** The importance of a missing grant. The names are those of the JSON output. */
     public enum Need {

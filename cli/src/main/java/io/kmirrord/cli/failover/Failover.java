@@ -7,6 +7,7 @@ import io.kmirrord.cli.base.operation.Consent;
 import io.kmirrord.cli.base.operation.Invocation;
 import io.kmirrord.cli.base.operation.Snapshot;
 import io.kmirrord.cli.base.plan.DesiredStateVerb;
+import io.kmirrord.cli.base.plan.OffsetGapPlan;
 import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.cli.base.request.Arguments;
 import io.kmirrord.cli.base.request.Field;
@@ -69,7 +70,8 @@ public record Failover(StateChange stop, Optional<ConsistentPlan> consistent) im
                 given.mirror(),
                 given.patterns(Field.TOPICS),
                 given.patterns(Field.EXCLUDE),
-                StateChange.confirmedLoss(given)));
+                StateChange.confirmedLoss(given),
+                OffsetGapPlan.BY_SETTING));
     }
 
     private Consent admit(Invocation call, LazyState state, Consent consent) {

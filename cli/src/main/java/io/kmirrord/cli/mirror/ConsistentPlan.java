@@ -62,11 +62,7 @@ public record ConsistentPlan(
 
     /** Creates a plan that excludes nothing and accepts no old recovery point. */
     public ConsistentPlan(String mirror, TopicPatterns patterns) {
-        this(mirror, patterns, TopicPatterns.parse(List.of()), ScopedFailover.UNCONFIRMED);
-    }
-
-    public ConsistentPlan(String mirror, TopicPatterns patterns, TopicPatterns excludes, long confirmedLoss) {
-        this(mirror, patterns, excludes, confirmedLoss, OffsetGapPlan.BY_SETTING);
+        this(mirror, patterns, TopicPatterns.parse(List.of()), ScopedFailover.UNCONFIRMED, OffsetGapPlan.BY_SETTING);
     }
 
     public ConsistentPlan with(OffsetGapPlan other) {

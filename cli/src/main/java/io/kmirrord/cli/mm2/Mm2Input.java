@@ -4,7 +4,6 @@ package io.kmirrord.cli.mm2;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A MirrorMaker 2 configuration of any format, as properties of the dedicated mode. Immutable.
@@ -20,10 +19,6 @@ record Mm2Input(
         Map<String, PropertyResult> settled,
         Map<String, String> aliases,
         Map<String, List<String>> notes) {
-
-    static Mm2Input dedicated(Map<String, String> values) {
-        return dedicated(values, values.keySet().stream().collect(Collectors.toMap(key -> key, key -> key)));
-    }
 
     static Mm2Input dedicated(Map<String, String> values, Map<String, String> labels) {
         return new Mm2Input(values, labels, Map.of(), Map.of(), Map.of());

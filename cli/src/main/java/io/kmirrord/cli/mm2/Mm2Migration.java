@@ -34,35 +34,19 @@ public record Mm2Migration(
     /**
      * Converts the text of a file: properties, Kafka Connect JSON or Strimzi resources.
      *
-     * @throws IOException if properties are malformed
-     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, as {@link #of} and if JSON or YAML is malformed
-     */
-    public static Mm2Migration read(String file, String text, Optional<String> wanted) throws IOException {
-        return read(file, text, wanted, false);
-    }
-
-    /**
-     * As {@link #read(String, String, Optional)}.
-     *
+     * @param file its name, for messages
+     * @param wanted the alias of the target; empty if the flows of the file have only one
      * @param keepPrefix whether the mirrors give topics the names that MirrorMaker 2 gives them
+     * @throws IOException if properties are malformed
+     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if JSON or YAML is malformed, no flow leads to the target, or the flows lead
+     *     to several clusters
      */
     public static Mm2Migration read(String file, String text, Optional<String> wanted, boolean keepPrefix)
             throws IOException {
         return convert(file, text, Mm2Formats.read(file, text), wanted, keepPrefix);
     }
 
-    /**
-     * Converts the properties of the dedicated mode.
-     *
-     * @param file its name, for messages
-     * @param wanted the alias of the target; empty if the flows of the file have only one
-     * @throws io.kmirrord.cli.base.io.CliException BAD_FILE, if no flow leads to the target, or the flows lead to several clusters
-     */
-    public static Mm2Migration of(String file, Map<String, String> values, Optional<String> wanted) {
-        return convert(file, "", Mm2Input.dedicated(values), wanted, false);
-    }
-
-    private static Mm2Migration convert(
+    static Mm2Migration convert(
             String file, String content, Mm2Input input, Optional<String> wanted, boolean keepPrefix) {
         Mm2Text text = new Mm2Text(file, content, input.labels());
         var properties = new Mm2Properties(text, input.values());

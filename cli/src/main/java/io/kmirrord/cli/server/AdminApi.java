@@ -304,6 +304,7 @@ public final class AdminApi implements AutoCloseable {
                     server.clock(),
                     stamps,
                     line -> log(request, principal, line),
+                    false,
                     false);
         }
 

@@ -224,7 +224,7 @@ final class ReadinessCommandTest {
                 Rehearsal.NONE,
                 BridgeCondition.NONE,
                 -1);
-        return ReadinessReport.afterStart("west", new Heartbeats(Map.of(1, heartbeat), Map.of(), 0))
+        return ReadinessReport.afterStart("west", new Heartbeats(Map.of(1, heartbeat), Map.of(), 0, 0))
                 .orElse("");
     }
 

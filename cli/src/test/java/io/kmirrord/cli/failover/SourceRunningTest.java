@@ -235,7 +235,7 @@ final class SourceRunningTest {
                         new RpoLimit(Samples.id("orders"), Samples.GENERATION, 5, 60_000, 0, true)),
                 new StateRecord(
                         new RecordKey.RpoReport(1, false),
-                        new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)))));
+                        new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)), List.of())));
         run(ExitCode.OK, "failover west --topics orders --yes");
         assertThat(verdicts()).containsExactly("orders CLOSE");
     }

@@ -34,7 +34,7 @@ final class Mm2FormatsTest {
     Path dir;
 
     private static Mm2Migration migrate(String text) throws IOException {
-        return Mm2Migration.read("file", text, Optional.empty());
+        return Mm2Migration.read("file", text, Optional.empty(), false);
     }
 
     private static Map<String, String> settings(MirrorDefinition mirror) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ final class Mm2MigrationTest {
     private static Mm2Migration migrate(Map<String, String> more) {
         var values = new TreeMap<>(Map.of("clusters", "a,b", "a->b.enabled", "true", "a.bootstrap.servers", "h:1"));
         values.putAll(more);
-        return Mm2Migration.of("mm2.properties", values, Optional.empty());
+        return dedicated("mm2.properties", values, Optional.empty());
     }
 
     private static MirrorDefinition mirror(Map<String, String> more) {
@@ -116,7 +117,7 @@ final class Mm2MigrationTest {
                 "true",
                 "sync.topic.configs.interval.seconds",
                 "0");
-        var migration = Mm2Migration.of("mm2.properties", values, Optional.of("b"));
+        var migration = dedicated("mm2.properties", values, Optional.of("b"));
         var mirror = migration.mirrors().getFirst();
 
         assertThat(mirror.exclude()).contains("b\\..*", "heartbeats");
@@ -278,7 +279,7 @@ final class Mm2MigrationTest {
                     var values = new TreeMap<String, String>();
                     properties.stringPropertyNames().forEach(key -> values.put(key, properties.getProperty(key)));
                     try {
-                        var migration = Mm2Migration.of("it", values, Optional.empty());
+                        var migration = dedicated("it", values, Optional.empty());
                         assertThat(migration.properties())
                                 .containsKeys(values.keySet().toArray(String[]::new));
                         return true;
@@ -331,5 +332,10 @@ final class Mm2MigrationTest {
                 .profiles()
                 .get("a");
         assertThat(profile).contains(expected.replace("\\n", "\n")).doesNotContain("hidden");
+    }
+
+    private static Mm2Migration dedicated(String file, Map<String, String> values, Optional<String> wanted) {
+        Map<String, String> labels = values.keySet().stream().collect(Collectors.toMap(key -> key, key -> key));
+        return Mm2Migration.convert(file, "", Mm2Input.dedicated(values, labels), wanted, false);
     }
 }

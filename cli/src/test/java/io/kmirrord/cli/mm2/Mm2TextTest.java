@@ -16,7 +16,7 @@ final class Mm2TextTest {
             "# west to east\nclusters=a,b\na->b.enabled=true\na.bootstrap.servers=h:1\ntopics=orders\n";
 
     private static Mm2Migration read(String text) throws IOException {
-        return Mm2Migration.read("mm2.properties", text, Optional.empty());
+        return Mm2Migration.read("mm2.properties", text, Optional.empty(), false);
     }
 
     private static void assertRejected(String text, String... parts) {

@@ -253,6 +253,6 @@ final class RpoCommandsTest {
     private static StateRecord report(int node, boolean onSource, String mirror, String topic, boolean exceeded) {
         return new StateRecord(
                 new RecordKey.RpoReport(node, onSource),
-                new RpoReport(List.of(new RpoReport.Alarm(mirror, topic, exceeded))));
+                new RpoReport(List.of(new RpoReport.Alarm(mirror, topic, exceeded)), List.of()));
     }
 }

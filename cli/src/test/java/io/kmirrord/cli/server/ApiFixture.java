@@ -107,6 +107,7 @@ abstract class ApiFixture {
                 time.withZone(ZoneOffset.UTC),
                 () -> new Stamp(UUID.randomUUID().toString(), nowMs, new Operator("server", "host", "0.1.0")),
                 log::add,
+                false,
                 false);
     }
 

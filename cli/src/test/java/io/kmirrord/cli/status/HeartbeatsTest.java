@@ -26,7 +26,7 @@ final class HeartbeatsTest {
     @ValueSource(longs = {40_000, -40_000, 7_200_000, -7_200_000})
     void withAWrongClockTheNextHeartbeatDecides(long aheadMs) {
         Map<Integer, RecordValue.Heartbeat> last = Map.of(1, aged(aheadMs));
-        Heartbeats opened = new Heartbeats(last, Map.of(), NOW_MS);
+        Heartbeats opened = new Heartbeats(last, Map.of(), NOW_MS, 0);
         assertThat(opened.inDoubt()).isTrue();
 
         Heartbeats heard = new Heartbeats(last, Map.of(1, NOW_MS + 3_000), NOW_MS + 3_000, 3_000);
@@ -40,7 +40,7 @@ final class HeartbeatsTest {
 
     @Test
     void aDeadDaemonBesideARunningOneCausesNoWait() {
-        Heartbeats known = new Heartbeats(Map.of(1, aged(4_000), 2, aged(40_000)), Map.of(), NOW_MS);
+        Heartbeats known = new Heartbeats(Map.of(1, aged(4_000), 2, aged(40_000)), Map.of(), NOW_MS, 0);
         assertThat(known.inDoubt()).isFalse();
         assertThat(known.silentMs(2)).isEqualTo(40_000);
     }

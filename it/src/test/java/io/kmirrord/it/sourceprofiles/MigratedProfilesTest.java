@@ -38,7 +38,7 @@ final class MigratedProfilesTest {
     })
     void theDaemonAcceptsTheOutput(String sample, String source, String protocol, String key) throws Exception {
         String text = Files.readString(Path.of("..", "cli", "src", "test", "resources", "mm2", sample));
-        Mm2Migration migration = Mm2Migration.read(sample, text, Optional.empty());
+        Mm2Migration migration = Mm2Migration.read(sample, text, Optional.empty(), false);
         CertificateAuthority authority = CertificateAuthority.create(dir.resolve("ca"));
         write(source + "-ca.pem", Files.readString(authority.trustPem()));
         write(source + "-client.pem", pem(authority.issue("client").keyStore()));
@@ -72,7 +72,7 @@ final class MigratedProfilesTest {
                 msk.sasl.mechanism=AWS_MSK_IAM
                 msk.sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;
                 """;
-        Mm2Migration migration = Mm2Migration.read("mm2.properties", text, Optional.empty());
+        Mm2Migration migration = Mm2Migration.read("mm2.properties", text, Optional.empty(), false);
         write("msk-aws.json", "{\"AccessKeyId\":\"id\",\"SecretAccessKey\":\"secret\"}");
         write(
                 "msk.properties",

@@ -56,11 +56,6 @@ public final class MoveTable {
                     ? FailureCode.SOURCE_PARTITION_MISSING.meaning()
                     : Reasons.of(finding.code(), finding.reason()).meaning();
         }
-
-        /** Returns what to do on a standby, as a clause. {@link MirrorReports#remedy} also knows recorded command lines. */
-        public String remedy(String mirror) {
-            return Reasons.of(finding.code(), finding.reason()).remedyFor(mirror);
-        }
     }
 
     private MoveTable() {}

@@ -83,11 +83,6 @@ public record Grant(Resource resource, Set<Operation> operations) {
         return optionsFor(Commands.word(principal));
     }
 
-    /** Like the other overload, with the role's placeholder for the principal. */
-    public String options(Role role) {
-        return optionsFor(role.placeholder());
-    }
-
     /**
      * Returns the whole command, for a POSIX shell in which {@link #ADMIN_CONFIG} is set.
      *

@@ -31,13 +31,8 @@ public record Coordinated(long leaseAgeMs, Map<String, Round> rounds, long point
         rounds = Map.copyOf(rounds);
     }
 
-    /** Creates the report of a mirror without a readiness report. */
-    public Coordinated(long leaseAgeMs, Map<String, Round> rounds, long pointAgeMs) {
-        this(leaseAgeMs, rounds, pointAgeMs, ReadinessSummary.NONE);
-    }
-
     /** Creates the report of a mirror without a recovery point. */
     public Coordinated(long leaseAgeMs, Map<String, Round> rounds) {
-        this(leaseAgeMs, rounds, -1);
+        this(leaseAgeMs, rounds, -1, ReadinessSummary.NONE);
     }
 }

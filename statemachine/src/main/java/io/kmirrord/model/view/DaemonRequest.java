@@ -58,32 +58,6 @@ public sealed interface DaemonRequest extends RecordValue {
             excludes = List.copyOf(excludes);
         }
 
-        /** Creates a request that does not accept wider access. */
-        public StartRequest(
-                List<String> includes,
-                List<String> excludes,
-                long generation,
-                boolean overwriteLocal,
-                boolean confirmCut,
-                long confirmedLoss,
-                long fromMs,
-                long expiresMs,
-                boolean replaceEmpty,
-                boolean confirmConsumers) {
-            this(
-                    includes,
-                    excludes,
-                    generation,
-                    overwriteLocal,
-                    confirmCut,
-                    confirmedLoss,
-                    fromMs,
-                    expiresMs,
-                    replaceEmpty,
-                    confirmConsumers,
-                    false);
-        }
-
         /** Creates a request that replaces no topic and does not confirm active consumers. */
         public StartRequest(
                 List<String> includes,
@@ -103,6 +77,7 @@ public sealed interface DaemonRequest extends RecordValue {
                     confirmedLoss,
                     fromMs,
                     expiresMs,
+                    false,
                     false,
                     false);
         }

@@ -242,22 +242,10 @@ public sealed interface RecordValue
             topics = List.copyOf(topics);
         }
 
-        /** Creates an operation that raises no alert. */
-        public Operation(
-                String verb,
-                List<String> topics,
-                String claimedBy,
-                String host,
-                String clientVersion,
-                long atMs,
-                int omittedTopics) {
-            this(verb, topics, claimedBy, host, clientVersion, atMs, omittedTopics, false);
-        }
-
-        /** Creates such an operation with no omitted topics. */
+        /** Creates an operation that omits no topics and raises no alert. */
         public Operation(
                 String verb, List<String> topics, String claimedBy, String host, String clientVersion, long atMs) {
-            this(verb, topics, claimedBy, host, clientVersion, atMs, 0);
+            this(verb, topics, claimedBy, host, clientVersion, atMs, 0, false);
         }
     }
 

@@ -47,8 +47,4 @@ public record RpoReport(List<Alarm> alarms, List<Enforced> enforced) implements 
         alarms = List.copyOf(alarms);
         enforced = List.copyOf(enforced);
     }
-
-    public RpoReport(List<Alarm> alarms) {
-        this(alarms, List.of());
-    }
 }

@@ -15,11 +15,6 @@ public record CutLimits(long maxRecords, long maxBytes, SalvageScope salvage) {
         UNREPLICATED
     }
 
-    /** Creates limits under which everything is salvaged. */
-    public CutLimits(long maxRecords, long maxBytes) {
-        this(maxRecords, maxBytes, SalvageScope.ALL);
-    }
-
     public boolean allow(long records, long bytes) {
         return records <= maxRecords && bytes <= maxBytes;
     }

@@ -27,11 +27,6 @@ public record FollowedStart(long heldSinceMs, long dueStart, long seenStart, lon
      * @param used returns an offset without the unused offsets below it, which can outweigh all records
      */
     public record Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd, LongUnaryOperator used) {
-        /** Creates logs without offset gaps. */
-        public Logs(long copyStart, long copyEnd, long sourceStart, long sourceEnd) {
-            this(copyStart, copyEnd, sourceStart, sourceEnd, LongUnaryOperator.identity());
-        }
-
         /**
          * Returns the same logs, measured by the records that the mirror partition has. Blocks if the reader does.
          *

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.kmirrord.model.assessment.PartitionEvidence.Local;
 import io.kmirrord.model.assessment.SourceEnd.Basis;
 import io.kmirrord.model.view.Coordinated;
+import io.kmirrord.model.view.ReadinessSummary;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.RecoveryPoint;
 import io.kmirrord.model.view.Skipped;
@@ -239,8 +240,8 @@ final class AssessmentTest {
     @Test
     void anOldRecoveryPointIsAFindingWithItsAge() {
         Map<String, Coordinated.Round> searched = Map.of(RecoveryPoint.SUBJECT, new Coordinated.Round(1_000, 60_000));
-        assertFinds(coordinated(new Coordinated(600_000, searched, 90_000)), Health.HEALTHY);
-        Coordinated old = new Coordinated(600_000, searched, 90_001);
+        assertFinds(coordinated(new Coordinated(600_000, searched, 90_000, ReadinessSummary.NONE)), Health.HEALTHY);
+        Coordinated old = new Coordinated(600_000, searched, 90_001, ReadinessSummary.NONE);
         assertThat(RecoverySearch.findings(coordinated(old)))
                 .containsExactly(
                         new Finding(FindingCode.OLD_RECOVERY_POINT, RecoverySearch.NOT_RECORDED, 1, List.of(), 90_001));

@@ -48,7 +48,7 @@ final class RpoEvidenceTest {
     }
 
     private void report(int node, boolean onSource, RpoReport.Alarm... alarms) {
-        state.put(new RecordKey.RpoReport(node, onSource), new RpoReport(List.of(alarms)));
+        state.put(new RecordKey.RpoReport(node, onSource), new RpoReport(List.of(alarms), List.of()));
     }
 
     @Test

@@ -327,7 +327,7 @@ final class StateCodecTest {
                         new ReplicaOrder("orders", List.of(1, 2, 3), List.of(2, 1, 3), List.of(3, 2, 1), 4_000)),
                 new StateRecord(
                         new RecordKey.RpoReport(2, true),
-                        new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)))),
+                        new RpoReport(List.of(new RpoReport.Alarm("west", "orders", true)), List.of())),
                 new StateRecord(
                         new RecordKey.Request("west", "rpo-1"),
                         new DaemonRequest.RpoRequest(2, List.of(new UUID(1, 2)), "v1;5;RELEASED;5000;west;east;", 9)),

@@ -70,7 +70,7 @@ final class PermissionTest {
         Grant grant = Permission.READ_GROUPS.on("a'; rm $HOME");
         assertThat(grant.options("User:CN=a b"))
                 .isEqualTo("--allow-principal 'User:CN=a b' --operation Read --group 'a'\\''; rm $HOME'");
-        assertThat(Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().options(Role.MIRROR))
+        assertThat(Permission.DESCRIBE_CLUSTER_CONFIGS.onCluster().optionsFor(Role.MIRROR.placeholder()))
                 .isEqualTo("--allow-principal \"${MIRROR_PRINCIPAL:?}\" --operation DescribeConfigs --cluster");
     }
 

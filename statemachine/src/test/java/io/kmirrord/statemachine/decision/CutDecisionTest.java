@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kmirrord.statemachine.decision.CutDecision.Consent;
 import io.kmirrord.statemachine.decision.CutDecision.Cut;
 import io.kmirrord.statemachine.decision.CutDecision.Refused;
+import io.kmirrord.statemachine.decision.CutLimits.SalvageScope;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -75,7 +76,7 @@ final class CutDecisionTest {
 
     @Test
     void recordAndByteLimitsApplyUnlessConfirmed() {
-        CutLimits limits = new CutLimits(20, 1_000);
+        CutLimits limits = new CutLimits(20, 1_000, SalvageScope.ALL);
         PlannedCut cut = new PlannedCut(60, false, 3, -1);
         assertThat(CutDecision.overLimit(log, cut, 1_000, 0, limits, NONE)).isNull();
         assertThat(CutDecision.overLimit(log, cut, 1_001, 0, limits, NONE)).isNotNull();
@@ -95,7 +96,7 @@ final class CutDecisionTest {
         long gap = 2_000_000_000;
         LocalLog wide = new LocalLog(10, 70 + gap, 70 + gap, log.epochs(), false, false, List.of());
         PlannedCut cut = new PlannedCut(60, false, 3, -1);
-        CutLimits limits = new CutLimits(20, 1_000);
+        CutLimits limits = new CutLimits(20, 1_000, SalvageScope.ALL);
 
         assertThat(CutDecision.overLimit(wide, cut, 500, gap, limits, NONE)).isNull();
         assertThat(CutDecision.overLimit(wide, cut, 500, 0, limits, NONE))

@@ -3,6 +3,7 @@ package io.kmirrord.statemachine.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,10 @@ final class FollowedStartTest {
     /** The source now starts at this offset, and ends where the mirror partition does. */
     private void check(long sourceStart, long nowMs) {
         followed = followed.next(
-                new FollowedStart.Logs(copyStart, copyEnd, sourceStart, copyEnd), settingSinceMs, delayMs, nowMs);
+                new FollowedStart.Logs(copyStart, copyEnd, sourceStart, copyEnd, LongUnaryOperator.identity()),
+                settingSinceMs,
+                delayMs,
+                nowMs);
         copyStart = Math.max(copyStart, followed.mayStartAt());
     }
 
@@ -45,7 +49,8 @@ final class FollowedStartTest {
     })
     void logsShrinkIfTheSourceRetainsLessThanHalf(
             long ownStart, long ownEnd, long sourceStart, long sourceEnd, boolean shrink) {
-        assertThat(new FollowedStart.Logs(ownStart, ownEnd, sourceStart, sourceEnd).shrink())
+        assertThat(new FollowedStart.Logs(ownStart, ownEnd, sourceStart, sourceEnd, LongUnaryOperator.identity())
+                        .shrink())
                 .isEqualTo(shrink);
     }
 
@@ -86,7 +91,8 @@ final class FollowedStartTest {
         check(1000, NOW);
         copyEnd = 2000;
         check(1000, NOW + 10 * HOUR);
-        followed = followed.next(new FollowedStart.Logs(0, copyEnd, 2000, 4000), 0, DAY, NOW + 30 * HOUR);
+        followed = followed.next(
+                new FollowedStart.Logs(0, copyEnd, 2000, 4000, LongUnaryOperator.identity()), 0, DAY, NOW + 30 * HOUR);
         assertThat(followed.mayStartAt()).isEqualTo(1000);
     }
 

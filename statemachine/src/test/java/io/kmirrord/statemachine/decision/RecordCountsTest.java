@@ -7,6 +7,7 @@ import io.kmirrord.statemachine.decision.FollowedStart.Batch;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A deletion is judged by the records that it removes, not by its offsets. */
@@ -31,7 +32,7 @@ final class RecordCountsTest {
 
     private boolean isLarge(long sourceStart) {
         reads = 0;
-        return new FollowedStart.Logs(0, end, sourceStart, end)
+        return new FollowedStart.Logs(0, end, sourceStart, end, LongUnaryOperator.identity())
                 .counted(offset -> {
                     reads++;
                     return log.tailMap(offset).values().stream().limit(5).toList();
@@ -43,7 +44,8 @@ final class RecordCountsTest {
     void anOffsetGapAmongTheRetainedRecordsDoesNotHideALargeDeletion() {
         append(1_000, 0);
         append(10, GAP);
-        assertThat(new FollowedStart.Logs(0, end, 1_000, end).shrink()).isFalse();
+        assertThat(new FollowedStart.Logs(0, end, 1_000, end, LongUnaryOperator.identity()).shrink())
+                .isFalse();
         assertThat(isLarge(1_000)).isTrue();
         assertThat(isLarge(600)).isTrue();
         assertThat(isLarge(400)).isFalse();
@@ -79,7 +81,7 @@ final class RecordCountsTest {
         FollowedStart.Logs logs = new FollowedStart.Logs(
                 0, GAP + 1_010, 900, GAP + 1_010, offset -> offset - Math.max(0, Math.min(GAP, offset - 1_000)));
         assertThat(logs.counted(offset -> List.of()).shrink()).isTrue();
-        assertThat(new FollowedStart.Logs(0, 1_000, 400, 1_000)
+        assertThat(new FollowedStart.Logs(0, 1_000, 400, 1_000, LongUnaryOperator.identity())
                         .counted(offset -> List.of())
                         .shrink())
                 .isFalse();

@@ -248,7 +248,9 @@ final class SimEffects {
                             0,
                             -1,
                             0,
-                            recorded.memory().offsetGaps().afterStop(stop.lmo(), recorded.mark()))
+                            recorded.memory().offsetGaps().afterStop(stop.lmo(), recorded.mark()),
+                            null,
+                            false)
                     : new SourcePosition.Absent();
         }
         return new Event.PositionRead(id, position, source.name, source.leaderEpoch, log.start(), source.highWatermark);

@@ -151,7 +151,9 @@ final class SimFetch {
             }
         }
         if (source.end() < log.end()) {
-            report(daemon, new Event.SourceDiverged(id, Divergence.SHORTER, "ends at " + source.end(), source.end()));
+            report(
+                    daemon,
+                    new Event.SourceDiverged(id, Divergence.SHORTER, "ends at " + source.end(), source.end(), -1));
             fetcher.reported = true;
             return true;
         }
@@ -188,7 +190,8 @@ final class SimFetch {
                             fetcher.id,
                             kind,
                             "equal below " + compared.commonEnd(),
-                            Math.max(compared.commonEnd(), 0)));
+                            Math.max(compared.commonEnd(), 0),
+                            -1));
             fetcher.reported = true;
         }
         return fetcher.reported;

@@ -83,7 +83,8 @@ final class SimOperator {
                         desired.confirmCut(),
                         Map.of(),
                         Map.of(),
-                        rewind));
+                        rewind,
+                        0));
     }
 
     /** Consents to an action that a partition would not take automatically. */

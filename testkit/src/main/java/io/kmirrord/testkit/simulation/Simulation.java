@@ -6,8 +6,10 @@ import io.kmirrord.statemachine.FencePhase;
 import io.kmirrord.statemachine.Now;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Settings;
+import io.kmirrord.statemachine.Settings.History;
 import io.kmirrord.statemachine.Step;
 import io.kmirrord.statemachine.decision.CutLimits;
+import io.kmirrord.statemachine.decision.CutLimits.SalvageScope;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.Objects;
 
 /** Runs a history. Confined to one thread; equal histories give equal runs. */
 public final class Simulation {
-    private static final CutLimits LIMITS = new CutLimits(12, Long.MAX_VALUE);
+    private static final CutLimits LIMITS = new CutLimits(12, Long.MAX_VALUE, SalvageScope.ALL);
     static final long SHRINK_DELAY_MS = 20_000;
     /** An announced state can be written in only one of this many turns of its daemon, so that the next effects usually overtake it. */
     private static final int SLOW_WRITER = 5;
@@ -261,7 +263,9 @@ public final class Simulation {
                 Settings.OnGap.CONTINUE,
                 Settings.OnLongPause.FAIL,
                 false,
-                SHRINK_DELAY_MS);
+                SHRINK_DELAY_MS,
+                0,
+                History.KEPT);
     }
 
     SimCluster other(SimCluster cluster) {

@@ -124,7 +124,8 @@ public abstract class ClusterVerb implements Callable<Integer> {
                 context.clock(),
                 context::stamp,
                 this::note,
-                context.console().isTerminal());
+                context.console().isTerminal(),
+                false);
     }
 
     protected final Destination open(boolean create) {

@@ -31,11 +31,6 @@ public record Heartbeats(
     /** Synchronized clocks differ by less than this. */
     private static final long TOLERANCE_MS = 1_000;
 
-    /** Creates the heartbeats of a command that has just started. */
-    public Heartbeats(Map<Integer, RecordValue.Heartbeat> byNode, Map<Integer, Long> heardMs, long nowMs) {
-        this(byNode, heardMs, nowMs, 0);
-    }
-
     /**
      * Returns whether this host's clock may decide a verdict: a heartbeat is dated in the future, or looks old while no other is recent
      * enough to confirm the clock.

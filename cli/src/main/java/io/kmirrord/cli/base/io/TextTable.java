@@ -27,11 +27,6 @@ public final class TextTable {
         return this;
     }
 
-    /** Returns whether there is nothing below the header. */
-    public boolean isEmpty() {
-        return rows.size() == 1;
-    }
-
     @Override
     public String toString() {
         var widths = IntStream.range(0, rows.get(0).size())

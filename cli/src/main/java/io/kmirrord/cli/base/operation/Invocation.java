@@ -45,17 +45,6 @@ public record Invocation(
     /** Exceeds any normal clock skew between hosts. A heartbeat beyond it is from a host without a working clock. */
     private static final long CLOCKS_MS = 3_600_000;
 
-    public Invocation(
-            String mirror,
-            Endpoint cluster,
-            Destinations destinations,
-            Clock clock,
-            Supplier<Stamp> stamps,
-            Consumer<String> notes,
-            boolean interactive) {
-        this(mirror, cluster, destinations, clock, stamps, notes, interactive, false);
-    }
-
     /** Returns the same context for another mirror. */
     public Invocation about(String other) {
         return new Invocation(other, cluster, destinations, clock, stamps, notes, interactive, quiet);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kmirrord.daemon.coordinator.consistent.journal.UnreadableRecord;
+import io.kmirrord.daemon.coordinator.consistent.plan.PlainRecords;
 import io.kmirrord.daemon.coordinator.consistent.plan.Tail;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -74,7 +75,17 @@ class TailReaderTest {
                 marker(2, 6, ControlRecordType.ABORT),
                 records(2, 9, 7, 7),
                 marker(2, 8, ControlRecordType.COMMIT));
-        assertThat(tail).isEqualTo(new Tail(0, 0, false, 8, 9, List.of(new Tail.Committed(1, EPOCH, 104, 0, 3, 4, 4))));
+        assertThat(tail)
+                .isEqualTo(new Tail(
+                        0,
+                        0,
+                        false,
+                        8,
+                        9,
+                        List.of(new Tail.Committed(1, EPOCH, 104, 0, 3, 4, 4)),
+                        -1,
+                        8,
+                        PlainRecords.NONE));
     }
 
     @Test

@@ -82,7 +82,8 @@ final class LocalRecordsTest {
                 DaemonRequest.StartRequest.EARLIEST,
                 site.clock.get() + 60_000,
                 false,
-                confirmConsumers);
+                confirmConsumers,
+                false);
     }
 
     private boolean isStarted() {
@@ -234,7 +235,7 @@ final class LocalRecordsTest {
     /** The stop that cancelled it has the epoch of the source's, and the position of the switchover before. */
     @Test
     void aCancelledFailbackTakesNothingOver() {
-        SourcePosition source = new SourcePosition.Known(5, 300, 0, 0, E, 0, OffsetGaps.NONE);
+        SourcePosition source = new SourcePosition.Known(5, 300, 0, 0, E, 0, OffsetGaps.NONE, null, false);
         assertThat(LocalRecords.isTakenOver(stopped(100), source)).isFalse();
         assertThat(LocalRecords.from(stopped(100), source)).isEqualTo(300);
     }

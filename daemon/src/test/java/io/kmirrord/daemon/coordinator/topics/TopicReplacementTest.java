@@ -63,6 +63,7 @@ final class TopicReplacementTest {
                         DaemonRequest.StartRequest.EARLIEST,
                         site.clock.get() + 600_000,
                         replaceEmpty,
+                        false,
                         false));
         RecordKey key = new RecordKey.RequestOutcome("m", id);
         assertThat(Poll.until(

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 final class LogStartWatchTest {
@@ -172,7 +173,7 @@ final class LogStartWatchTest {
     @Test
     void aCountCoversOnlyTheDeletionForWhichItStarted() {
         deleted(100);
-        counts.get(0).complete(new FollowedStart.Logs(0, 2100, 100, 2100));
+        counts.get(0).complete(new FollowedStart.Logs(0, 2100, 100, 2100, LongUnaryOperator.identity()));
         assertThat(deleted(200).mayStartAt()).isEqualTo(100);
         assertThat(deleted(200).mayStartAt()).isNegative();
         assertThat(counts).hasSize(2);

@@ -135,6 +135,6 @@ final class ReverseMirrorsTest {
                 new RecordKey.MirrorTopic("late", "orders", 3, 1, "op"),
                 new RecordValue.MirrorTopic(ID, Desired.STOPPED, false, false, Map.of(), Map.of(0, 60L, 1, 70L), 0)));
         state("late", 3, StateName.STOPPED, stop(6, 80));
-        assertThat(judge()).isEqualTo(new SourcePosition.Known(6, 80, 7, 60, -1, 0, OffsetGaps.NONE));
+        assertThat(judge()).isEqualTo(new SourcePosition.Known(6, 80, 7, 60, -1, 0, OffsetGaps.NONE, null, false));
     }
 }

@@ -38,7 +38,7 @@ final class ActivityTest {
                 "west",
                 name,
                 id,
-                new DesiredState(GENERATION, 1, desired, false, false, Map.of(), Map.of()),
+                new DesiredState(GENERATION, 1, desired, false, false, Map.of(), Map.of(), null, 0),
                 STOPPED_MS));
         fences.put(id, new Fence("west", GENERATION, phase, -1, new TreeMap<>()));
         return id;

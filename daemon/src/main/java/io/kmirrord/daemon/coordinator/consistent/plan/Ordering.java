@@ -21,7 +21,6 @@ import java.util.function.IntToLongFunction;
  * @param silentMs for how long the journal has not advanced
  */
 public record Ordering(List<Map<Integer, Integer>> orders, Map<Integer, Later> later, long silentMs) {
-    public static final Ordering NONE = new Ordering(List.of(), Map.of(), 0);
 
     /** The source's end offsets in the two newest bases, of a partition that no transaction writes to. */
     public record Later(long before, long newest) {}

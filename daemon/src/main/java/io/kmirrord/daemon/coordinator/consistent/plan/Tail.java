@@ -28,11 +28,6 @@ public record Tail(
         commits = List.copyOf(commits);
     }
 
-    /** Creates a tail that was examined up to the high watermark, and has no hole. */
-    public Tail(long logStart, long from, boolean gap, long end, int endEpoch, List<Committed> commits) {
-        this(logStart, from, gap, end, endEpoch, commits, -1, end, PlainRecords.NONE);
-    }
-
     /**
      * The part of a log to read.
      *

@@ -9,6 +9,7 @@ import io.kmirrord.daemon.coordinator.consistent.plan.Deletion;
 import io.kmirrord.daemon.coordinator.consistent.plan.History;
 import io.kmirrord.daemon.coordinator.consistent.plan.NoRecoveryPoint;
 import io.kmirrord.daemon.coordinator.consistent.plan.Ordering;
+import io.kmirrord.daemon.coordinator.consistent.plan.PlainRecords;
 import io.kmirrord.daemon.coordinator.consistent.plan.Planner;
 import io.kmirrord.daemon.coordinator.consistent.plan.Round;
 import io.kmirrord.daemon.coordinator.consistent.plan.Tail;
@@ -308,11 +309,11 @@ class JournalFormatTest {
         try {
             new Planner(
                             history,
-                            Map.of(0, new Tail(0, 0, false, 9, 1, List.of())),
+                            Map.of(0, new Tail(0, 0, false, 9, 1, List.of(), -1, 9, PlainRecords.NONE)),
                             group -> true,
                             group -> true,
                             partition -> Deletion.RETENTION,
-                            Ordering.NONE)
+                            new Ordering(List.of(), Map.of(), 0))
                     .plan();
             return true;
         } catch (NoRecoveryPoint e) {

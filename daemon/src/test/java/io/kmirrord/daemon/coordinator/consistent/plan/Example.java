@@ -57,7 +57,7 @@ final class Example {
 
     Predicate<String> groups = group -> true;
     Deletion deletion = Deletion.UNREPLICATED;
-    Ordering ordering = Ordering.NONE;
+    Ordering ordering = new Ordering(List.of(), Map.of(), 0);
 
     /** By partition, the topics whose end offsets the next rounds lack. */
     final Map<Integer, Round.Absence> absent = new HashMap<>();

@@ -13,7 +13,9 @@ import io.kmirrord.statemachine.Now;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.PartitionState;
 import io.kmirrord.statemachine.Settings;
+import io.kmirrord.statemachine.Settings.History;
 import io.kmirrord.statemachine.decision.CutLimits;
+import io.kmirrord.statemachine.decision.CutLimits.SalvageScope;
 import io.kmirrord.statemachine.decision.RetryPolicy;
 import java.util.List;
 import java.util.UUID;
@@ -27,13 +29,15 @@ final class StallsTest {
     private static ActorStatus preparing(int partition) {
         PartitionId id = new PartitionId("west", new UUID(1, 1), partition);
         Settings settings = new Settings(
-                new CutLimits(100, 10_000),
+                new CutLimits(100, 10_000, SalvageScope.ALL),
                 new RetryPolicy(1_000, 60_000, 3, 0.2),
                 false,
                 Settings.OnGap.CONTINUE,
                 Settings.OnLongPause.FAIL,
                 true,
-                0);
+                0,
+                0,
+                History.FOLLOWED);
         DesiredState desired = new DesiredState(1, 0, Desired.MIRRORING, false, false);
         PartitionState state = Machine.step(
                         new PartitionState.Unknown(id),
