@@ -34,10 +34,8 @@ import io.kmirrord.cli.mirror.ConsistentPlan;
 import io.kmirrord.cli.mirror.ConsistentPlan.Selection;
 import io.kmirrord.cli.mirror.DrillMarks;
 import io.kmirrord.cli.mirror.MoveTarget;
-import io.kmirrord.cli.mirror.SetSelection;
 import io.kmirrord.model.assessment.Assessment;
 import io.kmirrord.model.assessment.Evidence;
-import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.settings.Commands;
 import io.kmirrord.model.view.DaemonRequest.ConsistentFailover;
 import io.kmirrord.model.view.RecordKey;
@@ -65,7 +63,6 @@ import java.util.stream.Stream;
 public record ConsistentRun(
         Invocation call, Destination destination, ConsistentPlan plan, Duration timeout, boolean drill) {
     private static final String VERB = DesiredStateVerb.FAILOVER.toString();
-    private static final String TORN = " --accept " + SetSelection.TORN;
 
     /** Returns the recovery point, and changes nothing. */
     public RecoveryPointReport preview() {
@@ -119,7 +116,7 @@ public record ConsistentRun(
         }
         Plan served = destination.readToEnd(view -> plan.served(view, request, selection));
         // The partitions of an abandoned failover may never open, and the result is already known.
-        Waiter partitions = outcome.done() ? waiter : waiter(Duration.ZERO);
+        Waiter partitions = outcome.done() ? waiter : call.waiter(destination, Duration.ZERO, "nothing was changed");
         ChangeReport result = new Change(
                         call,
                         options,
@@ -137,7 +134,7 @@ public record ConsistentRun(
     private MoveCheck check() {
         Predicate<String> selected =
                 Snapshot.wanted(plan.patterns()).and(topic -> !plan.excludes().matches(topic));
-        return new MoveCheck(call, destination, mirror(), Move.FAILOVER, selected, Set.of());
+        return MoveCheck.ofFailover(call, destination, selected);
     }
 
     /** Returns the selected topics, after the checks that need no coordinator. */
@@ -185,12 +182,7 @@ public record ConsistentRun(
     }
 
     private Optional<Outcome> previewed() {
-        return requests()
-                .call(
-                        expiresMs -> plan.message(true, expiresMs),
-                        Requests.Cleanup.OUTCOME,
-                        "nothing was changed",
-                        (key, response) -> response);
+        return requests().preview(expiresMs -> plan.message(true, expiresMs));
     }
 
     private RecoveryPointReport preview(Selection selection) {
@@ -270,9 +262,8 @@ public record ConsistentRun(
 
     /** Stopped partitions alone do not show a consistent result: a plain stop opens them too. */
     private ChangeReport review(ChangeReport report, Outcome outcome, Opening opening) {
-        String remedy =
-                "keep exactly-once applications stopped until you have rebuilt their state; run `mirrorctl failover "
-                        + target().arguments() + stopOptions() + TORN + "` to open any remaining topics";
+        String remedy = "keep exactly-once applications stopped until you have rebuilt their state; run `"
+                + plainCommand() + "` to open any remaining topics";
         List<PartitionResult> results = destination.readToEnd(view -> report.partitions().stream()
                 .map(result -> {
                     if (!outcome.done()) {
@@ -383,7 +374,8 @@ public record ConsistentRun(
                     command.map(line -> purpose + ", run `" + line + "`. Then ").orElse("")
                             + ended.plain(plan.gap().option()));
         }
-        return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. " + plain()))
+        return command.map(line -> rejected.withRemedy(purpose + ", run `" + line + "`. `" + plainCommand()
+                        + "` opens the topics as they are, but can tear transactions"))
                 .orElse(rejected);
     }
 
@@ -392,10 +384,6 @@ public record ConsistentRun(
                 .withRemedy(remedy, mirror(), "", reason)
                 .with(new CliException.Recovery(
                         cause, RecoverySets.NONE, call.clock().millis()));
-    }
-
-    private Waiter waiter(Duration wait) {
-        return call.waiter(destination, wait, "nothing was changed");
     }
 
     private static boolean has(Outcome outcome, String code) {
@@ -423,9 +411,9 @@ public record ConsistentRun(
         return (drill ? " --drill" : "") + plan.gap().option();
     }
 
-    private String plain() {
-        return "`mirrorctl failover " + target().arguments() + stopOptions() + TORN
-                + "` opens the topics as they are, but can tear transactions";
+    private String plainCommand() {
+        return "mirrorctl failover " + target().arguments() + stopOptions()
+                + SetChoices.NONE.torn().options();
     }
 
     private static String again() {

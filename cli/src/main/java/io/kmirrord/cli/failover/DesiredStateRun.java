@@ -30,7 +30,6 @@ import io.kmirrord.cli.mirror.MoveTarget;
 import io.kmirrord.cli.mirror.PlainFailover;
 import io.kmirrord.cli.mirror.SetSelection;
 import io.kmirrord.model.assessment.Evidence;
-import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.settings.Plural;
 import io.kmirrord.model.view.RecoveryPoint;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -236,6 +235,6 @@ public record DesiredStateRun(
     }
 
     private MoveCheck check(Destination destination) {
-        return new MoveCheck(call, destination, call.mirror(), Move.FAILOVER, Snapshot.wanted(patterns), Set.of());
+        return MoveCheck.ofFailover(call, destination, Snapshot.wanted(patterns));
     }
 }

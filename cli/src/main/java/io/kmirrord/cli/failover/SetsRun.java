@@ -23,7 +23,6 @@ import io.kmirrord.cli.mirror.DrillMarks;
 import io.kmirrord.cli.mirror.MoveTarget;
 import io.kmirrord.cli.mirror.PlainFailover;
 import io.kmirrord.cli.mirror.SetSelection;
-import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.codec.SetsOutcome;
 import io.kmirrord.model.survey.SurveyResult;
 import io.kmirrord.model.view.DaemonRequest.ScopedFailover;
@@ -85,13 +84,7 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
         return !sets.unknown().isEmpty()
                         || (verb == DesiredStateVerb.STOP && !sets.rewound().isEmpty())
                 ? sets.withoutDeleted(
-                        new MoveCheck(
-                                        call,
-                                        destination,
-                                        call.mirror(),
-                                        Move.FAILOVER,
-                                        Snapshot.wanted(patterns),
-                                        Set.of())
+                        MoveCheck.ofFailover(call, destination, Snapshot.wanted(patterns))
                                 .deleted(),
                         verb)
                 : sets;
@@ -106,11 +99,7 @@ record SetsRun(Invocation call, Destination destination, DesiredStatePlan plan, 
         SetsOutcome outcome = withoutRequest()
                 .orElseGet(() -> read(
                         new Requests(call, destination, call.mirror(), limit, true)
-                                .call(
-                                        expiresMs -> destination.read(view -> request(view, true, expiresMs)),
-                                        Requests.Cleanup.OUTCOME,
-                                        "nothing was changed",
-                                        (_, response) -> response),
+                                .preview(expiresMs -> destination.read(view -> request(view, true, expiresMs))),
                         limit));
         Set<String> listed = outcome.closed().sets().stream()
                 .flatMap(set -> set.topics().stream())

@@ -24,7 +24,6 @@ import io.kmirrord.cli.base.report.Report;
 import io.kmirrord.cli.failover.SiteReport.Member;
 import io.kmirrord.cli.mirror.ConsistentPlan;
 import io.kmirrord.cli.mirror.DrillMarks;
-import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.settings.Commands;
 import io.kmirrord.model.settings.Plural;
 import io.kmirrord.model.settings.SourceSettings;
@@ -143,7 +142,7 @@ public final class SiteRun {
             if (consistent) {
                 return previewConsistent(own, state, timeout);
             }
-            MoveCheck check = new MoveCheck(own, state, own.mirror(), Move.FAILOVER, topic -> true, Set.of());
+            MoveCheck check = MoveCheck.ofFailover(own, state, _ -> true);
             return plainRun(own, ChangeMode.dryRun(timeout))
                     .carryOut(state, new Consent(true, prompt -> Optional.empty()))
                     .withLoss(Figure.of(StopDetails.loss(check.evidence(check.observe()))), List.of());
@@ -175,7 +174,9 @@ public final class SiteRun {
                 own, options.verb(), ALL, mode, options.awaitsLeaders(), options.gap(), options.choices());
     }
 
-    private ConsistentRun consistentRun(Invocation own, Destination state, Duration timeout, List<String> excluded) {
+    private ConsistentRun consistentRun(
+            Invocation own, Destination state, Duration timeout, Optional<EndedDrill> ended) {
+        List<String> excluded = ended.map(EndedDrill::topics).orElse(List.of());
         ConsistentPlan plan = new ConsistentPlan(
                 own.mirror(), ALL, Patterns.parse(excluded), DaemonRequest.ScopedFailover.UNCONFIRMED, options.gap());
         return new ConsistentRun(own, state, plan, timeout, isDrill());
@@ -183,15 +184,13 @@ public final class SiteRun {
 
     /** Returns the topics that an ended drill has left without a recovery point, if the mirror's other topics can fail over without them. */
     private Optional<EndedDrill> toExclude(Invocation own, Destination state, Duration timeout) {
-        return Optional.of(consistentRun(own, state, timeout, List.of()).blockedByDrill())
+        return Optional.of(consistentRun(own, state, timeout, Optional.empty()).blockedByDrill())
                 .filter(ended -> !ended.topics().isEmpty() && ended.hasOthers());
     }
 
     private Report previewConsistent(Invocation own, Destination state, Duration timeout) {
         Optional<EndedDrill> ended = toExclude(own, state, timeout);
-        RecoveryPointReport report = consistentRun(
-                        own, state, timeout, ended.map(EndedDrill::topics).orElse(List.of()))
-                .preview();
+        RecoveryPointReport report = consistentRun(own, state, timeout, ended).preview();
         return ended.map(drill -> report.leavingOut(Texts.some(drill.topics()) + " would stay read-only; afterwards, "
                         + drill.plain(options.gap().option())))
                 .orElse(report);
@@ -200,12 +199,7 @@ public final class SiteRun {
     /** The operator decides on the plain failover of the excluded topics. */
     private Report failOverConsistently(Invocation own, Destination state, ChangeMode mode, Consent consent) {
         Optional<EndedDrill> ended = toExclude(own, state, mode.timeout());
-        ChangeReport report = consistentRun(
-                        own,
-                        state,
-                        mode.timeout(),
-                        ended.map(EndedDrill::topics).orElse(List.of()))
-                .carryOut(mode, consent);
+        ChangeReport report = consistentRun(own, state, mode.timeout(), ended).carryOut(mode, consent);
         return ended.map(drill -> report.withShortfalls(Map.of(
                         ChangeReport.Shortfall.STILL_READ_ONLY,
                         Texts.some(drill.topics()) + "; "

@@ -43,6 +43,11 @@ public record MoveCheck(
 
     private static final int CAUSES = 20;
 
+    /** Returns the check of a failover or stop of the command's mirror. */
+    public static MoveCheck ofFailover(Invocation call, Destination destination, Predicate<String> selected) {
+        return new MoveCheck(call, destination, call.mirror(), Move.FAILOVER, selected, Set.of());
+    }
+
     public MoveCheck without(Set<String> topics) {
         return new MoveCheck(call, destination, mirror, move, selected.and(topic -> !topics.contains(topic)), accepted);
     }

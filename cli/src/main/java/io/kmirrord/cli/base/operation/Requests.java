@@ -76,6 +76,11 @@ public record Requests(Invocation call, Destination destination, String mirror, 
         return found;
     }
 
+    /** As {@link #call}, for a preview whose outcome has no parts. */
+    public Optional<Outcome> preview(LongFunction<DaemonRequest> request) {
+        return call(request, Cleanup.OUTCOME, "nothing was changed", (_, outcome) -> outcome);
+    }
+
     /** Sends a request to the coordinator, in one write with the records that precede it. */
     public RecordKey.Request send(String id, DaemonRequest request, StateRecord... before) {
         RecordKey.Request key = new RecordKey.Request(mirror, id);
