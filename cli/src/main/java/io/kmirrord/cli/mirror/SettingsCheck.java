@@ -51,35 +51,31 @@ public final class SettingsCheck {
     }
 
     private static void groups(String key, List<String> patterns, List<SettingProblem> problems) {
-        try {
-            TopicPatterns.parse(patterns);
-        } catch (BadPatternException e) {
-            problems.add(new SettingProblem(
-                    key,
-                    key + ": pattern '" + e.pattern() + "': " + e.why()
-                            + "; accepted: group ids and RE2 patterns of whole ids, comma-separated"));
-        }
+        check(
+                key,
+                () -> TopicPatterns.parse(patterns),
+                "group ids and RE2 patterns of whole ids, comma-separated",
+                problems);
     }
 
     private static void acls(String key, List<AclRule> rules, List<SettingProblem> problems) {
-        try {
-            AclScope.check(rules);
-        } catch (BadPatternException e) {
-            problems.add(new SettingProblem(
-                    key,
-                    key + ": pattern '" + e.pattern() + "': " + e.why()
-                            + "; accepted: names, principals, and RE2 patterns of whole ones"));
-        }
+        check(key, () -> AclScope.check(rules), "names, principals, and RE2 patterns of whole ones", problems);
     }
 
     private static void topics(String key, List<String> patterns, List<SettingProblem> problems) {
+        check(
+                key,
+                () -> TopicPatterns.parse(patterns),
+                "topic names and RE2 patterns of whole names, comma-separated",
+                problems);
+    }
+
+    private static void check(String key, Runnable parse, String accepted, List<SettingProblem> problems) {
         try {
-            TopicPatterns.parse(patterns);
+            parse.run();
         } catch (BadPatternException e) {
             problems.add(new SettingProblem(
-                    key,
-                    key + ": pattern '" + e.pattern() + "': " + e.why()
-                            + "; accepted: topic names and RE2 patterns of whole names, comma-separated"));
+                    key, key + ": pattern '" + e.pattern() + "': " + e.why() + "; accepted: " + accepted));
         }
     }
 }

@@ -41,51 +41,29 @@ record OperationReport(
 
     OperationReport ended(Object document) {
         int code = document instanceof Report report ? report.exitCode() : ExitCode.OK;
-        return new OperationReport(
-                id,
-                url,
-                mirror,
-                verb,
-                by,
-                at,
-                code == ExitCode.OK ? State.SUCCEEDED : State.FAILED,
-                code,
-                Json.MAPPER.valueToTree(document),
-                null,
-                false);
+        return with(
+                code == ExitCode.OK ? State.SUCCEEDED : State.FAILED, code, Json.MAPPER.valueToTree(document), null);
     }
 
     OperationReport failed(CliException failure) {
-        return new OperationReport(
-                id,
-                url,
-                mirror,
-                verb,
-                by,
-                at,
-                State.FAILED,
-                failure.exitCode(),
-                null,
-                ErrorReport.of(failure).error(),
-                false);
+        return with(
+                State.FAILED, failure.exitCode(), null, ErrorReport.of(failure).error());
     }
 
     OperationReport running() {
-        return new OperationReport(id, url, mirror, verb, by, at, State.RUNNING, null, null, null, false);
+        return with(State.RUNNING, null, null, null);
     }
 
     OperationReport unknown() {
-        return new OperationReport(
-                id,
-                url,
-                mirror,
-                verb,
-                by,
-                at,
+        return with(
                 State.UNKNOWN,
                 null,
                 null,
-                ErrorReport.of(CliError.API_RESULT_UNKNOWN.with(mirror)).error(),
-                false);
+                ErrorReport.of(CliError.API_RESULT_UNKNOWN.with(mirror)).error());
+    }
+
+    private OperationReport with(
+            State next, @Nullable Integer code, @Nullable JsonNode document, ErrorReport.@Nullable Body failure) {
+        return new OperationReport(id, url, mirror, verb, by, at, next, code, document, failure, false);
     }
 }

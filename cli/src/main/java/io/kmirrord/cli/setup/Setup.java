@@ -39,9 +39,8 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
     public SetupReport run(Endpoint destination, Endpoint source, Destinations destinations, Clock clock) {
         GroupSettings groups;
         try {
-            groups = continued(new GeneratedDirectory(layout.out(), false))
-                    .mirror()
-                    .groups();
+            GeneratedDirectory out = new GeneratedDirectory(layout.out(), false);
+            groups = continued(out, earlierMirror(out)).mirror().groups();
         } catch (IOException e) {
             throw badDirectory(e);
         }
@@ -92,7 +91,7 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
         GeneratedDirectory secrets = new GeneratedDirectory(layout.secrets(), true);
         try {
             Optional<MirrorDefinition> earlier = earlierMirror(out);
-            Site site = Site.of(continued(out), destination, source).withKeyStores(layout.secrets());
+            Site site = Site.of(continued(out, earlier), destination, source).withKeyStores(layout.secrets());
             Passwords passwords = Passwords.read(layout.secrets());
             site.accounts().forEach(passwords::add);
 
@@ -166,9 +165,9 @@ public record Setup(SetupOptions options, Layout layout, Map<String, Path> admin
     }
 
     /** Keeps the settings of the previous run, unless an option sets them, because a default can be wider. */
-    private SetupOptions continued(GeneratedDirectory out) throws IOException {
+    private SetupOptions continued(GeneratedDirectory out, Optional<MirrorDefinition> mirror) throws IOException {
         Map<String, String> earlier =
-                new TreeMap<>(earlierMirror(out).map(MirrorDefinition::settings).orElse(Map.of()));
+                new TreeMap<>(mirror.map(MirrorDefinition::settings).orElse(Map.of()));
         if (out.read(options.source() + "/" + NodeSettings.BRIDGE_FILE).isEmpty()) {
             // That value followed from --one-way, and ends with it.
             earlier.remove(Precaution.DISMISSED, Site.ONE_WAY_DISMISSED);

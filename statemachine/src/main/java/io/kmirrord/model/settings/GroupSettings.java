@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.model.settings;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -24,15 +23,5 @@ public record GroupSettings(List<String> includes, List<String> excludes, long i
                 reader.get(MirrorSetting.GROUPS_EXCLUDE),
                 reader.get(MirrorSetting.GROUPS_INTERVAL),
                 reader.get(MirrorSetting.GROUPS_CONFIGS));
-    }
-
-    static List<String> list(String text) {
-        List<String> parts =
-                Arrays.stream(text.split(",", -1)).map(String::trim).toList();
-        if (parts.contains("")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "'; accepted: group ids and RE2 patterns, comma-separated, none of them empty");
-        }
-        return parts;
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.model.settings;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -16,15 +15,5 @@ public record MarkSettings(boolean stateLogs, List<String> topics) {
 
     public MarkSettings {
         topics = List.copyOf(topics);
-    }
-
-    static List<String> list(String text) {
-        List<String> parts =
-                Arrays.stream(text.split(",", -1)).map(String::trim).toList();
-        if (parts.contains("")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "'; accepted: topic names and RE2 patterns, comma-separated, none of them empty");
-        }
-        return parts;
     }
 }

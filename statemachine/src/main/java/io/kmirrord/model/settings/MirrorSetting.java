@@ -8,6 +8,7 @@ import io.kmirrord.statemachine.Settings.OnGap;
 import io.kmirrord.statemachine.Settings.OnLongPause;
 import io.kmirrord.statemachine.decision.CutLimits;
 import io.kmirrord.statemachine.decision.RetryPolicy;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +130,7 @@ public final class MirrorSetting {
             .optional(
                     MarkSettings.TOPICS,
                     List.of(),
-                    MarkSettings::list,
+                    text -> patterns(text, "topic names"),
                     "Further topics whose stops omit the mark: names on either cluster and RE2 patterns, comma-separated");
     static final Setting<Boolean> SUPPORT_UNCLEAN_ELECTION = TABLE.flag(
             "mirror.support.unclean.leader.election",
@@ -160,14 +161,14 @@ public final class MirrorSetting {
             .text(
                     "groups.include",
                     ".*",
-                    GroupSettings::list,
+                    text -> patterns(text, "group ids"),
                     "[Consumer groups](sync.md#consumer-groups) whose offsets are synced: comma-separated group ids and"
                             + " RE2 patterns that match the whole id");
     static final Setting<List<String>> GROUPS_EXCLUDE = TABLE.list()
             .optional(
                     "groups.exclude",
                     List.of(),
-                    GroupSettings::list,
+                    text -> patterns(text, "group ids"),
                     "Consumer groups to exclude, in the same format; takes precedence over `groups.include`");
     static final Setting<Long> GROUPS_INTERVAL = TABLE.number(
             "groups.sync.interval.ms",
@@ -273,4 +274,14 @@ public final class MirrorSetting {
                     "Items of the [readiness report](health.md#dismiss-an-item) whose risk you accept, comma-separated, such as `quotas,switchover,broker-settings:super.users`");
 
     private MirrorSetting() {}
+
+    private static List<String> patterns(String text, String names) {
+        List<String> parts =
+                Arrays.stream(text.split(",", -1)).map(String::trim).toList();
+        if (parts.contains("")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "'; accepted: " + names + " and RE2 patterns, comma-separated, none of them empty");
+        }
+        return parts;
+    }
 }
