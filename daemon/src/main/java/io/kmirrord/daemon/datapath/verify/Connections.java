@@ -70,7 +70,7 @@ final class Connections implements AutoCloseable {
             int maxBytes) {
         this.source = source;
         this.admin = admin;
-        this.compaction = new SourceCompaction(admin.configs());
+        this.compaction = new SourceCompaction(admin.configs(), this::upcomingTopics);
         this.here = here;
         this.configsHere = configsHere;
         // Do not wait for data: a broker that has none responds immediately.
@@ -83,6 +83,13 @@ final class Connections implements AutoCloseable {
     /** Names the partitions that follow, so that small ones share their lookups. */
     void expect(List<TopicPartition> partitions) {
         upcoming = partitions;
+    }
+
+    private List<String> upcomingTopics() {
+        return upcoming.stream()
+                .map(TopicPartition::topic)
+                .filter(topic -> refusal(topic) == null)
+                .toList();
     }
 
     Found atSource(TopicPartition partition) throws InterruptedException {

@@ -4,16 +4,25 @@ package io.kmirrord.daemon.datapath.verify;
 import io.kmirrord.daemon.coordinator.sync.configs.ClusterConfigs;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.coordinator.sync.configs.TopicConfigs;
+import io.kmirrord.daemon.threads.Calls;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a source topic's configs once for all partitions of a round. For one thread, which the calls block. */
+/** Reads the configs of source topics together, once for all partitions of a round. For one thread, which the calls block. */
 final class SourceCompaction {
     private final ClusterConfigs source;
+    private final Supplier<List<String>> upcoming;
     private final Map<String, ConfigAnswer> known = new HashMap<>();
 
-    SourceCompaction(ClusterConfigs source) {
+    /** @param upcoming the topics that are compared next */
+    SourceCompaction(ClusterConfigs source, Supplier<List<String>> upcoming) {
+        this.upcoming = upcoming;
         this.source = source;
     }
 
@@ -30,8 +39,13 @@ final class SourceCompaction {
     }
 
     private @Nullable TopicConfigs configs(String topic) throws InterruptedException {
-        ConfigAnswer before = known.get(topic);
-        return (before == null ? read(topic) : before).configs();
+        if (!known.containsKey(topic)) {
+            Set<String> topics = new HashSet<>(upcoming.get());
+            topics.add(topic);
+            topics.removeIf(known::containsKey);
+            known.putAll(Connections.await(Calls.start(() -> source.read(topics))));
+        }
+        return Objects.requireNonNull(known.get(topic)).configs();
     }
 
     /** Returns the configs by which to judge a missing record. Compaction may just have been enabled, so its absence is read again. */
