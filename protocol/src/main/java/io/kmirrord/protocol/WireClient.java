@@ -3,7 +3,6 @@ package io.kmirrord.protocol;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 
@@ -30,13 +29,6 @@ public interface WireClient extends AutoCloseable {
 
     /** Requests the end offsets of epochs from the leaders; as {@link #listOffsets}. */
     CompletableFuture<Map<TopicPartition, EpochEnd>> endOffsetsForEpoch(Map<TopicPartition, EpochQuery> partitions);
-
-    /**
-     * Returns whether one broker reports all these partitions as unknown, which takes far fewer bytes than the metadata of their topics.
-     * Also false if the broker denies or omits one. Fails as FATAL for a broker before Kafka 3.1: it fetches by topic name, so only the
-     * metadata shows that a topic was recreated.
-     */
-    CompletableFuture<Boolean> lacksAll(Set<TopicPartition> partitions);
 
     /**
      * Sends bytes to an agent in a broker, as a tagged field of an OffsetForLeaderEpoch request without topics. Does not retry.

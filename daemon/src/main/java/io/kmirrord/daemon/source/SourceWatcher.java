@@ -21,16 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests the source's topic metadata about once a second, less often for thousands, sooner on request, one request at a time. While
- * nothing changes, most polls are {@link ShortPolls}. Confined to its queue, except for {@link #refresh}, {@link #doubt}, {@link #answer},
- * {@link #unlessLost} and {@link #awaySinceMs}.
+ * Requests the source's topic metadata about once a second, less often for thousands, sooner on request, one request at a time. Confined to
+ * its queue, except for {@link #refresh}, {@link #answer}, {@link #unlessLost} and {@link #awaySinceMs}.
  */
 @SuppressWarnings("UndefinedEquals") // Futures are distinguished by identity.
 public final class SourceWatcher {
@@ -58,7 +56,6 @@ public final class SourceWatcher {
     private volatile long answeredMs = System.currentTimeMillis();
 
     private final CpuShare share = new CpuShare();
-    private final ShortPolls shortPolls = new ShortPolls();
     private volatile Duration pause;
 
     private SourceView view = SourceView.NONE;
@@ -176,15 +173,9 @@ public final class SourceWatcher {
         }
     }
 
-    /** Makes the next polls full, for a caller that relies on the view of partitions that no fetch watches. Thread-safe. */
-    public void doubt() {
-        queue.post(shortPolls::doubt);
-    }
-
     /** Requests metadata soon. Thread-safe; concurrent calls share one request. */
     public void refresh() {
         queue.post(() -> {
-            shortPolls.doubt();
             if (!soon) {
                 soon = true;
                 if (!asking) {
@@ -227,39 +218,6 @@ public final class SourceWatcher {
             return;
         }
         asking = true;
-        Set<TopicPartition> absent = shortPolls.next(view);
-        if (absent.isEmpty()) {
-            pollFully();
-        } else {
-            pollShortly(absent);
-        }
-    }
-
-    private void pollShortly(Set<TopicPartition> absent) {
-        queue.then(source.metadata(TopicSelection.none()), (cluster, problem) -> {
-            if (cluster == null) {
-                answered(null, problem);
-            } else if (shortPolls.hasSameBrokers(cluster)) {
-                answeredMs = System.currentTimeMillis();
-                // After a failure, the full poll reports the cause.
-                queue.then(source.lacksAll(absent), (lacks, _) -> endShortPoll(Boolean.TRUE.equals(lacks)));
-            } else {
-                endShortPoll(false);
-            }
-        });
-    }
-
-    private void endShortPoll(boolean unchanged) {
-        if (unchanged && !soon) {
-            asking = false;
-            next(pause);
-        } else {
-            shortPolls.doubt();
-            ask();
-        }
-    }
-
-    private void pollFully() {
         soon = false;
         requested.addAll(waiting);
         waiting.clear();
@@ -283,13 +241,10 @@ public final class SourceWatcher {
                 lastProblem = null;
             }
             view = SourceViews.after(view, answer, System.nanoTime() / 1_000_000);
-            shortPolls.take(answer);
         } else {
-            shortPolls.doubt();
             failed(problem);
         }
         if (!view.equals(before)) {
-            shortPolls.doubt();
             listener.accept(view);
         }
         if (answer != null || isFinal(problem)) {

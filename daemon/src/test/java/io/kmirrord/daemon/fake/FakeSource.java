@@ -66,7 +66,6 @@ public final class FakeSource implements WireClient {
     private boolean holdsOffsets;
     private boolean holdsLookups;
     private int epochLookups;
-    private int absenceChecks;
     private int failing;
     private BiFunction<Integer, byte[], CompletableFuture<Optional<byte[]>>> agent =
             (broker, payload) -> CompletableFuture.completedFuture(Optional.empty());
@@ -286,22 +285,6 @@ public final class FakeSource implements WireClient {
         CompletableFuture<Map<TopicPartition, EpochEnd>> response = new CompletableFuture<>();
         heldLookups.put(response, answer);
         return response;
-    }
-
-    @Override
-    public synchronized CompletableFuture<Boolean> lacksAll(Set<TopicPartition> partitions) {
-        absenceChecks++;
-        if (epochError != Errors.NONE) {
-            return CompletableFuture.failedFuture(WireException.found(epochError, "rejected"));
-        }
-        return CompletableFuture.completedFuture(metadata.topics().stream()
-                .noneMatch(topic -> topic.partitions().stream()
-                        .anyMatch(one -> partitions.contains(new TopicPartition(topic.name(), one.partition())))));
-    }
-
-    /** Returns the number of calls of {@link #lacksAll} so far. */
-    public synchronized int absenceChecks() {
-        return absenceChecks;
     }
 
     /** Lets further offset lookups wait indefinitely. */

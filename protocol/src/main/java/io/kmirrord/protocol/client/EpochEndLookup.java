@@ -3,16 +3,11 @@ package io.kmirrord.protocol.client;
 
 import io.kmirrord.protocol.EpochEnd;
 import io.kmirrord.protocol.EpochQuery;
-import io.kmirrord.protocol.WireException;
-import io.kmirrord.protocol.net.ApiVersionTable;
-import io.kmirrord.protocol.net.Call;
 import io.kmirrord.protocol.net.MessageCall;
-import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiMessageType;
@@ -21,7 +16,6 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
@@ -46,58 +40,15 @@ final class EpochEndLookup implements LeaderLookup.Question<EpochQuery, EpochEnd
     @Override
     public CompletableFuture<Map<TopicPartition, EpochEnd>> ask(
             int brokerId, Map<TopicPartition, EpochQuery> partitions) {
-        return links.broker(brokerId).send(call(partitions)).thenApply(EpochEndLookup::read);
-    }
-
-    /** Every broker can tell: for an existing partition that it does not lead, it returns NOT_LEADER_OR_FOLLOWER. */
-    CompletableFuture<Boolean> lacksAll(Set<TopicPartition> partitions) {
-        Map<TopicPartition, EpochQuery> queries = new HashMap<>();
-        partitions.forEach(partition -> queries.put(partition, new EpochQuery(-1, 0)));
-        return links.sendToAny(() -> new IfFetchesById<>(call(queries)))
-                .thenApply(EpochEndLookup::read)
-                .thenApply(ends -> ends.keySet().equals(queries.keySet())
-                        && ends.values().stream().allMatch(end -> end.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION));
-    }
-
-    /** A call that is not sent to a broker whose fetches have no topic ids. */
-    private record IfFetchesById<R>(Call<R> call) implements Call<R> {
-        @Override
-        public ApiMessageType api() {
-            return call.api();
-        }
-
-        @Override
-        public short version(ApiVersionTable peer) {
-            if (peer.newest(ApiMessageType.FETCH) < SessionState.TOPIC_IDS_SINCE) {
-                throw WireException.found(Errors.UNSUPPORTED_VERSION, "the broker fetches without topic ids");
-            }
-            return call.version(peer);
-        }
-
-        @Override
-        public ApiMessage request(short version) {
-            return call.request(version);
-        }
-
-        @Override
-        public Duration timeout() {
-            return call.timeout();
-        }
-
-        @Override
-        public Answer<R> decode(ByteBuf frame, short version) {
-            return call.decode(frame, version);
-        }
-    }
-
-    private Call<OffsetForLeaderEpochResponseData> call(Map<TopicPartition, EpochQuery> partitions) {
-        return new MessageCall<>(
-                ApiMessageType.OFFSET_FOR_LEADER_EPOCH,
-                OLDEST,
-                version -> request(partitions),
-                new OffsetForLeaderEpochResponseData(),
-                OffsetForLeaderEpochResponseData::throttleTimeMs,
-                timeout);
+        return links.broker(brokerId)
+                .send(new MessageCall<>(
+                        ApiMessageType.OFFSET_FOR_LEADER_EPOCH,
+                        OLDEST,
+                        version -> request(partitions),
+                        new OffsetForLeaderEpochResponseData(),
+                        OffsetForLeaderEpochResponseData::throttleTimeMs,
+                        timeout))
+                .thenApply(EpochEndLookup::read);
     }
 
     CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {

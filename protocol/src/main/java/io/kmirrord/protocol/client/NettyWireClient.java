@@ -111,13 +111,6 @@ public final class NettyWireClient implements WireClient {
     }
 
     @Override
-    public CompletableFuture<Boolean> lacksAll(Set<TopicPartition> partitions) {
-        CompletableFuture<Boolean> result = new CompletableFuture<>();
-        Futures.pipe(new EpochEndLookup(links, config.requestTimeout()).lacksAll(partitions), result);
-        return result;
-    }
-
-    @Override
     public CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
         CompletableFuture<Optional<byte[]>> result = new CompletableFuture<>();
         Futures.pipe(new EpochEndLookup(links, config.requestTimeout()).exchange(brokerId, tag, payload), result);

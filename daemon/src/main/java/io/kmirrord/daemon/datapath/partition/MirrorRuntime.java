@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * The runtime of a mirror in this daemon: its source, and the parts that the shards need. Confined to the node queue, except for
- * {@link #copy}, {@link #view}, {@link #doubtView} and {@link #unlessLost}.
+ * {@link #copy}, {@link #view} and {@link #unlessLost}.
  */
 final class MirrorRuntime implements AutoCloseable {
 
@@ -99,11 +99,6 @@ final class MirrorRuntime implements AutoCloseable {
 
     SourceView view() {
         return view;
-    }
-
-    /** See {@link SourceWatcher#doubt}. */
-    void doubtView() {
-        watcher.doubt();
     }
 
     /** See {@link SourceWatcher#unlessLost}. */

@@ -52,10 +52,6 @@ final class UnfetchedEnds {
 
     /** Sends the requests. A response counts only for the actors that are still {@code wanted}. */
     void poll(List<PartitionActor> actors, Predicate<PartitionActor> wanted) {
-        if (!actors.isEmpty()) {
-            // Offsets are requested by name, so only the view shows that a topic was recreated.
-            mirror.doubtView();
-        }
         actors.stream().collect(Collectors.groupingBy(this::leader)).forEach((leader, led) -> {
             if (leader >= 0 && inFlight.add(leader)) {
                 request(leader, led, wanted);

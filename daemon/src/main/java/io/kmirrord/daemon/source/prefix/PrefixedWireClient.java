@@ -99,11 +99,6 @@ public final class PrefixedWireClient implements WireClient {
     }
 
     @Override
-    public CompletableFuture<Boolean> lacksAll(Set<TopicPartition> requested) {
-        return source.lacksAll(partitions.source(requested));
-    }
-
-    @Override
     public CompletableFuture<Optional<byte[]>> exchange(int brokerId, int tag, byte[] payload) {
         return source.exchange(brokerId, tag, payload);
     }
