@@ -3,6 +3,7 @@ package io.kmirrord.cli.mirror;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.CliError;
+import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.plan.DesiredStateVerb;
 import io.kmirrord.cli.base.plan.Goal;
 import io.kmirrord.cli.base.plan.OffsetGapPlan;
@@ -12,6 +13,7 @@ import io.kmirrord.cli.base.plan.Stamp;
 import io.kmirrord.cli.base.plan.StopDetails;
 import io.kmirrord.cli.base.plan.Texts;
 import io.kmirrord.cli.base.rpo.RpoEffects;
+import io.kmirrord.model.settings.Commands;
 import io.kmirrord.model.settings.Plural;
 import io.kmirrord.model.stage.MirroredTopics;
 import io.kmirrord.model.view.RecordKey;
@@ -90,7 +92,7 @@ public record DesiredStatePlan(
     /**
      * Computes the plan.
      *
-     * @throws io.kmirrord.cli.base.io.CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES, TOPIC_STOPPED
+     * @throws CliException UNKNOWN_MIRROR, NO_TOPIC_MATCHES, TOPIC_STOPPED
      */
     public Plan decide(StateView view, Stamp stamp) {
         return decide(view, stamp, MirrorSnapshot.of(view, mirror).topics().keySet());
@@ -261,7 +263,10 @@ public record DesiredStatePlan(
             return "";
         }
         if (patterns.literals().contains(topic.topic())) {
-            throw CliError.TOPIC_STOPPED.with(topic.topic(), mirror);
+            CliException stopped = CliError.TOPIC_STOPPED.with(topic.topic(), mirror);
+            throw facts.drilled().contains(topic.topic())
+                    ? stopped.withRemedy("to end its drill, run `mirrorctl end-drill " + mirror + Commands.TOPICS + "`")
+                    : stopped;
         }
         return topic.topic() + " is stopped and was skipped";
     }

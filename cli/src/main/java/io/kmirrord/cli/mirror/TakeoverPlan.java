@@ -21,12 +21,13 @@ import io.kmirrord.statemachine.decision.Failure;
 import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a failover may proceed beside its source, and which topics the source is to close. Immutable and pure.
@@ -42,7 +43,7 @@ public record TakeoverPlan(
         List<DesiredTopic> topics,
         int partitions,
         Set<String> unusable,
-        List<DesiredTopic> takenOver,
+        Map<DesiredTopic, Takeover> takenOver,
         boolean repeated,
         long earlierMs,
         int restores) {
@@ -72,7 +73,7 @@ public record TakeoverPlan(
         int restores = Takeover.restores(view);
         List<DesiredTopic> topics = new ArrayList<>();
         Set<String> unusable = new HashSet<>();
-        List<DesiredTopic> takenOver = new ArrayList<>();
+        Map<DesiredTopic, Takeover> takenOver = new HashMap<>();
         int partitions = 0;
         boolean repeated = false;
         long earlierMs = 0;
@@ -91,7 +92,7 @@ public record TakeoverPlan(
                 }
             } else if (topic.ending() == Ending.FAILOVER) {
                 repeated = true;
-                Takeover.of(view, desired).ifPresent(_ -> takenOver.add(desired));
+                Takeover.of(view, desired).ifPresent(one -> takenOver.put(desired, one));
             }
         }
         return new TakeoverPlan(topics, partitions, unusable, takenOver, repeated, earlierMs, restores);
@@ -149,8 +150,7 @@ public record TakeoverPlan(
     public List<StateRecord> records(Source source, boolean accepted, long nowMs) {
         List<StateRecord> records = new ArrayList<>();
         long atMs = Math.max(nowMs, earlierMs + 1);
-        for (DesiredTopic topic :
-                accepted ? Stream.concat(topics.stream(), takenOver.stream()).toList() : topics) {
+        for (DesiredTopic topic : topics) {
             Verdict verdict = accepted || unusable.contains(topic.topic())
                     ? Verdict.CLOSE
                     : switch (source) {
@@ -158,7 +158,11 @@ public record TakeoverPlan(
                         case UNKNOWN -> Verdict.UNDECIDED;
                         case RUNNING, PARTLY_REACHABLE -> Verdict.RESPONDED;
                     };
-            records.add(new Takeover(topic.generation(), verdict, restores, atMs).record(topic));
+            records.add(new Takeover(topic.generation(), verdict, restores, atMs, atMs).record(topic));
+        }
+        if (accepted) {
+            takenOver.forEach((topic, one) -> records.add(
+                    new Takeover(one.generation(), Verdict.CLOSE, restores, atMs, one.firstMs()).record(topic)));
         }
         return records;
     }

@@ -143,18 +143,18 @@ final class SourceRunningTest {
     void theAdviceForAnOpenSourceRenewsTheFailover() {
         daemons(Map.of(1, -1, 2, -1));
         run(ExitCode.OK, "failover west --yes");
-        long first = takenOverAtMs();
+        long first = takeover().atMs();
         run(ExitCode.OK, "failover west --yes");
-        assertThat(takenOverAtMs()).isEqualTo(first);
+        assertThat(takeover().atMs()).isEqualTo(first);
         run(ExitCode.OK, "failover west --accept SOURCE_RUNNING --yes");
-        assertThat(takenOverAtMs()).isGreaterThan(first);
+        assertThat(takeover().atMs()).isGreaterThan(first);
+        assertThat(takeover().firstMs()).isEqualTo(first);
     }
 
-    private long takenOverAtMs() {
+    private Takeover takeover() {
         StateView view = cluster.state.view();
         return Takeover.of(view, view.desiredTopic("west", "orders").orElseThrow())
-                .orElseThrow()
-                .atMs();
+                .orElseThrow();
     }
 
     @Test
@@ -195,13 +195,24 @@ final class SourceRunningTest {
     }
 
     @Test
+    void onlyADrilledTopicThatCannotBePausedIsSentToEndDrill() {
+        daemons(Map.of(1, 2, 2, 1));
+        run(ExitCode.OK, "stop west --topics users --yes");
+        run(ExitCode.OK, "failover west --topics orders --drill --yes");
+        assertThat(run(ExitCode.REFUSED, "pause west --topics orders").err())
+                .contains("end-drill west --topics orders")
+                .doesNotContain("failback");
+        assertThat(run(ExitCode.REFUSED, "pause west --topics users").err()).doesNotContain("end-drill");
+    }
+
+    @Test
     void aStopWithdrawsWhatAFailoverThatOpenedNothingHasRecorded() {
         daemons(Map.of());
         StateView view = cluster.state.view();
         view.topics("west")
                 .values()
                 .forEach(topic -> cluster.state.seed(
-                        new Takeover(topic.generation(), Takeover.Verdict.CLOSE, 0, 1).record(topic)));
+                        new Takeover(topic.generation(), Takeover.Verdict.CLOSE, 0, 1, 1).record(topic)));
         run(ExitCode.OK, "stop west --topics users --yes");
         assertThat(verdicts()).containsExactly("orders CLOSE");
     }

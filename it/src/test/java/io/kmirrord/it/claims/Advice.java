@@ -206,7 +206,9 @@ final class Advice {
         if (line.contains("rpo") && result.err().contains(NOT_CONFIRMED)) {
             return Outcome.ACCEPTED;
         }
-        if (line.contains("plan") && namesObstacle(result)) {
+        // The dry run of a planned move also tests the links, which a fault may have cut.
+        if ((line.contains("plan") || (result.out() + result.err()).contains("failed the source check"))
+                && namesObstacle(result)) {
             return Outcome.OBJECTED;
         }
         return command.hasPrecondition() ? Outcome.PRECONDITION : Outcome.REJECTED;

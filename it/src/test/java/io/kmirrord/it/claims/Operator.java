@@ -84,8 +84,10 @@ record Operator(Path namedClusters, String cluster, String mirror, History histo
     }
 
     private Console checked(List<String> line, Console result) {
-        // A second operator can name the wrong cluster, and then gets the right command.
-        boolean redirected = result.err().contains("KM1018") && result.err().contains("if you mean mirror");
+        // A second operator can name the wrong cluster, and then gets the right command, or can have deleted the
+        // mirror.
+        boolean redirected = result.err().contains("KM1018")
+                && (result.err().contains("if you mean mirror") || result.err().contains("has no such mirror"));
         if (result.exitCode() == INTERNAL_ERROR || (result.exitCode() == USAGE_ERROR && !redirected)) {
             history.violation(line + " exits with " + result.exitCode() + ": " + result.err() + result.out());
         } else {

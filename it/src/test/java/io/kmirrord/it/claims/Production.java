@@ -20,6 +20,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
@@ -227,16 +228,28 @@ final class Production implements AutoCloseable {
         return records;
     }
 
+    /** Returns the values of both clusters. A record that a mirror has replicated counts once. */
+    private List<String> recovered(String topic) {
+        Map<List<Object>, String> values = new HashMap<>();
+        for (String cluster : clusters.keySet()) {
+            TopicListing listed = answer(cluster(cluster).admin().listTopics().namesToListings())
+                    .get(topic);
+            if (listed != null) {
+                records(cluster, topic)
+                        .forEach((position, value) -> values.put(List.of(listed.topicId(), position, value), value));
+            }
+        }
+        return List.copyOf(values.values());
+    }
+
     /** Every acknowledged record is on its active cluster, in the topic of a replay, or in a salvage. No replay repeats a record. */
     void checkConservation() {
         Set<String> found = new HashSet<>();
         List<String> replayed = new ArrayList<>();
         StringBuilder salvaged = new StringBuilder();
         topics.forEach((name, topic) -> found.addAll(records(topic.active, name).values()));
+        topics.keySet().forEach(name -> replayed.addAll(recovered(name + ".recovered")));
         for (String cluster : clusters.keySet()) {
-            topics.keySet()
-                    .forEach(name -> replayed.addAll(
-                            records(cluster, name + ".recovered").values()));
             salvaged.append(Conservation.salvaged(operator.of(cluster, ""), scenario.mirror()));
         }
         operator.history()

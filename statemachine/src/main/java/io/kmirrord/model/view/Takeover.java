@@ -9,8 +9,10 @@ import java.util.Optional;
  *
  * @param restores see {@link #restores(StateView)}; an imported record may describe a failover that has been undone since
  * @param atMs wall clock; rises with each failover of the topic, and identifies the source's hold
+ * @param firstMs the {@code atMs} of the failover that took the topic over, which a repeated one keeps
  */
-public record Takeover(long generation, Verdict verdict, int restores, long atMs) implements RecordValue.Dated {
+public record Takeover(long generation, Verdict verdict, int restores, long atMs, long firstMs)
+        implements RecordValue.Dated {
 
     /** The failover's evidence about its source. The names are stored. */
     public enum Verdict {
@@ -40,7 +42,7 @@ public record Takeover(long generation, Verdict verdict, int restores, long atMs
     }
 
     public Takeover with(Verdict other) {
-        return new Takeover(generation, other, restores, atMs);
+        return new Takeover(generation, other, restores, atMs, firstMs);
     }
 
     public StateRecord record(StateView.DesiredTopic topic) {

@@ -300,7 +300,8 @@ final class StateCodecTest {
                 new StateRecord(
                         new RecordKey.Drill("west", "orders"), new RecordValue.Drill(17, List.of("orders.*"), 4_000)),
                 new StateRecord(
-                        new RecordKey.Takeover("west", "orders"), new Takeover(17, Takeover.Verdict.CLOSE, 1, 4_000)),
+                        new RecordKey.Takeover("west", "orders"),
+                        new Takeover(17, Takeover.Verdict.CLOSE, 1, 4_000, 3_000)),
                 new StateRecord(
                         new RecordKey.Request("west", "probe-1"),
                         new DaemonRequest.LeaderProbe(2, List.of(new UUID(1, 2)), 9)),

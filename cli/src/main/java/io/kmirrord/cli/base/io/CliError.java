@@ -112,7 +112,7 @@ public enum CliError {
     TOPIC_STOPPED(
             2009,
             "topic '%s' of mirror '%s' is stopped",
-            "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}{topics}`; to end a drill, run `mirrorctl end-drill {2:MIRROR}{topics}`"),
+            "after a failover or promotion, run `mirrorctl plan failback {2:MIRROR}{topics}`"),
     STATE_TOPIC_MISSING(
             2010,
             "the state topic is not set up: %s",

@@ -53,6 +53,9 @@ sealed interface Closure {
                 && takeover.generation() == peer.generation()
                 && peer.failedOver()
                 && (fence == null || fence.stopEpoch() <= peer.seenEpoch());
+        if (takeover != null && isReopened(takeover, hold, peer)) {
+            return new Keep();
+        }
         boolean closes =
                 takeover != null && takenOver && takeover.verdict() == Takeover.Verdict.CLOSE && !peer.restored();
         if (takeover != null && closes && (hold == null || hold.attempt() < takeover.atMs())) {
@@ -67,7 +70,7 @@ sealed interface Closure {
         }
         // A higher attempt was made after this cluster had learned of the failover and stayed open, or is another
         // standby's failover.
-        return takeover != null && takenOver && !isReopened(takeover, hold) ? new Warn() : new Keep();
+        return takenOver ? new Warn() : new Keep();
     }
 
     /** Only {@code switchover --abort --force} leaves a hold that names a destination and has no expiry. */
@@ -77,9 +80,14 @@ sealed interface Closure {
                 && hold.destination().equals(peer.destination());
     }
 
-    /** Returns whether a released hold is that of this failover, which makes the open topic the operator's decision. */
-    private static boolean isReopened(Takeover takeover, @Nullable Hold released) {
-        return released != null && released.isOfFailover() && released.attempt() == takeover.atMs();
+    /** Returns whether a released hold is that of this failover. The operator has then opened the topic, and repeating the failover does not close it. */
+    private static boolean isReopened(Takeover takeover, @Nullable Hold hold, PeerTopic peer) {
+        return hold != null
+                && hold.step() == Hold.Step.RELEASED
+                && hold.isOfFailover()
+                && hold.destination().equals(peer.destination())
+                && takeover.firstMs() <= hold.attempt()
+                && hold.attempt() <= takeover.atMs();
     }
 
     /** Returns whether every partition of a fenced topic is open. */

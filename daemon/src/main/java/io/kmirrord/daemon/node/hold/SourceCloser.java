@@ -277,8 +277,10 @@ public final class SourceCloser implements AutoCloseable {
         lastRead.values()
                 .forEach(topics -> topics.forEach((id, peer) -> {
                     Closure closure = known.decide(id, peer);
+                    // A hold that is still to be started was rejected, or waits for this cluster's upgrade.
                     if (closure instanceof Closure.Warn
-                            || (closure instanceof Closure.Write && rejected.contains(id))) {
+                            || (closure instanceof Closure.Write(List<Hold> steps)
+                                    && steps.getFirst().isPending())) {
                         open.computeIfAbsent(List.of(peer.mirror(), peer.destination()), _ -> new TreeSet<>())
                                 .add(known.topics().get(id));
                     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** East mirrors a topic of this cluster in generation 100, has seen its leader epoch 40, and was failed over at time 500. */
 final class ClosureTest {
 
-    private static final Takeover CLOSE = new Takeover(100, Verdict.CLOSE, 0, 500);
+    private static final Takeover CLOSE = new Takeover(100, Verdict.CLOSE, 0, 500, 500);
     private static final Hold HOLD = Hold.ofFailover(500, "west", "east-id");
     private static final PeerTopic FAILED_OVER = peer(100, CLOSE, true);
 
@@ -103,6 +103,12 @@ final class ClosureTest {
                 new Case("interrupted before the commit", FAILED_OVER, null, HOLD.at(Hold.Step.CLOSED), write(HOLD)),
                 new Case("reopened by the operator", FAILED_OVER, null, HOLD.at(Hold.Step.RELEASED), KEEP),
                 new Case(
+                        "reopened, and the failover is repeated",
+                        peer(100, new Takeover(100, Verdict.CLOSE, 0, 900, 500), true),
+                        null,
+                        HOLD.at(Hold.Step.RELEASED),
+                        KEEP),
+                new Case(
                         "a switchover was aborted after the operator had reopened the topic",
                         FAILED_OVER,
                         null,
@@ -149,7 +155,7 @@ final class ClosureTest {
                 new Case("which stays a finding", FAILED_OVER, null, seenAfter, WARN),
                 new Case(
                         "until the failover is repeated",
-                        peer(100, new Takeover(100, Verdict.CLOSE, 0, 501), true),
+                        peer(100, new Takeover(100, Verdict.CLOSE, 0, 501, 500), true),
                         null,
                         seenAfter,
                         write(renewed.at(Hold.Step.DRAINING), renewed.at(Hold.Step.CLOSED), renewed)),
@@ -165,7 +171,7 @@ final class ClosureTest {
     }
 
     static List<Case> restarts() {
-        Takeover again = new Takeover(600, Verdict.RESPONDED, 0, 700);
+        Takeover again = new Takeover(600, Verdict.RESPONDED, 0, 700, 700);
         return List.of(
                 new Case("east has started again", peer(600, CLOSE, false), null, HOLD, RELEASES),
                 new Case("the same with a slow clock", peer(101, CLOSE, false), null, HOLD, RELEASES),
