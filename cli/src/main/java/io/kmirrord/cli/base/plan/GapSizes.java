@@ -5,8 +5,11 @@ import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.model.settings.StreamsTopics;
 import io.kmirrord.model.view.StateView.DesiredTopic;
+import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.PartitionId;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statetopic.PartitionProgress;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +38,12 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
     /** Covers the age of a report, and the time until the partitions have stopped. */
     private static final long MARGIN_MS = 60_000;
 
+    /** How long a partition that has just started or resumed may lack a current confirmation. */
+    private static final long FIRST_CONFIRMATION_MS = 20_000;
+
+    /** How long an idle topic is assumed to stay idle without contact. */
+    private static final long IDLE_MS = 5 * 60_000L;
+
     /**
      * Returns the size for a topic's busiest partition, 0 for no gap.
      *
@@ -55,17 +64,33 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
         }
         List<PartitionProgress> known =
                 partitions.stream().map(Optional::orElseThrow).toList();
-        if (sourceStays
-                && known.stream()
-                        .allMatch(report -> report.sourceAwaySinceMs() < 0 && nowMs - report.atMs() <= MARGIN_MS)) {
+        if (sourceStays && known.stream().allMatch(report -> responds(facts, topic, report))) {
             return 0;
         }
         long rewindMs = rewindMs(facts);
-        return rounded(confirmedLoss
-                + known.stream()
-                        .mapToDouble(report -> needed(report, rewindMs))
-                        .max()
-                        .orElseThrow());
+        double needed = known.stream()
+                .mapToDouble(report -> needed(report, rewindMs))
+                .max()
+                .orElseThrow();
+        // A peak starts anew with its daemon or leader, so 0 can be the pause between two batch jobs.
+        boolean unmeasured = known.stream().allMatch(report -> report.activity().peak() <= 0)
+                && known.stream().anyMatch(report -> silentMs(report) > IDLE_MS);
+        return rounded(confirmedLoss + Math.max(needed, unmeasured ? (double) OffsetGaps.UNKNOWN_RATE : 0));
+    }
+
+    /** A broker can respond while the partition is offline, but only a replicating partition gets the confirmations that show it. */
+    private boolean responds(MirrorSnapshot facts, DesiredTopic topic, PartitionProgress report) {
+        Recorded state = Objects.requireNonNull(
+                facts.statesOf(topic.topicId()).get(report.partition().partition()));
+        boolean unconfirmed = topic.state() == Desired.MIRRORING
+                && state.state() == StateName.MIRRORING
+                && state.id().generation() == topic.generation()
+                && !report.confirmation().current()
+                && report.atMs()
+                                - Math.max(
+                                        state.sinceMs(), report.confirmation().atMs())
+                        > FIRST_CONFIRMATION_MS;
+        return !unconfirmed && report.sourceAwaySinceMs() < 0 && nowMs - report.atMs() <= MARGIN_MS;
     }
 
     /** The window counts whatever the mirror's settings say about the journal, because the coordinator can have switched it on. */
@@ -83,9 +108,12 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
         if (report.sourceEnd() < 0 || report.activity().peak() < 0) {
             return Math.max(OffsetGaps.UNKNOWN_RATE, 2 * lag);
         }
-        // The report's own time counts if this host's clock is behind the daemon's.
-        long silentMs = Math.max(nowMs, report.atMs()) - report.sourceEndAtMs();
-        return 2 * lag + SURGE * report.activity().peak() * (silentMs + rewindMs + MARGIN_MS) / 1_000;
+        return 2 * lag + SURGE * report.activity().peak() * (silentMs(report) + rewindMs + MARGIN_MS) / 1_000;
+    }
+
+    /** The report's own time counts if this host's clock is behind the daemon's. */
+    private long silentMs(PartitionProgress report) {
+        return Math.max(nowMs, report.atMs()) - report.sourceEndAtMs();
     }
 
     private static long rounded(double offsets) {

@@ -131,9 +131,58 @@ final class GapSizesTest {
         assertThat(written(DesiredStateVerb.STOP)).isEqualTo(Map.of("orders", MILLION, "users", 0L, CHANGELOG, 0L));
     }
 
+    private void unconfirmed(String topic, long forMs) {
+        reports.computeIfPresent(
+                new PartitionId("west", Samples.id(topic), 0),
+                (_, report) -> report.withSourceEnd(100, new PartitionProgress.Confirmation(1, NOW_MS - forMs, false)));
+    }
+
+    @Test
+    void aStopLeavesAGapWhereABrokerRespondsButAReplicatingPartitionIsOffline() {
+        unconfirmed("orders", 30_000);
+        report("users", 0, 5 * MILLION, 1_000, 0);
+        assertThat(written(DesiredStateVerb.STOP))
+                .containsEntry("orders", MILLION)
+                .containsEntry("users", 0L);
+    }
+
+    @Test
+    void aStopNeedsNoConfirmationOfAPartitionThatDoesNotReplicate() {
+        unconfirmed("users", 30_000);
+        int step = 5;
+        for (StateName state : List.of(StateName.PAUSED, StateName.PREPARING)) {
+            cluster.state.seed(Samples.state("west", "users", 0, state, step++));
+            assertThat(written(DesiredStateVerb.STOP)).as("%s", state).containsEntry("users", 0L);
+        }
+    }
+
+    @Test
+    void aStopNeedsNoConfirmationOfAPartitionThatHasJustStartedOrResumed() {
+        unconfirmed("orders", 5_000);
+        long startedMs = Samples.recorded(StateName.MIRRORING, Samples.GENERATION, 4, null, 0, -1)
+                .sinceMs();
+        PartitionId id = new PartitionId("west", Samples.id("users"), 0);
+        reports.put(id, new PartitionProgress(id, "users", 0, -1, -1, -1, -1, -1, -1, 0, "", startedMs + 1_000));
+        assertThat(written(DesiredStateVerb.STOP, derived(DesiredStateVerb.STOP, startedMs + 2_000)))
+                .containsEntry("orders", 0L)
+                .containsEntry("users", 0L);
+    }
+
+    @Test
+    void anIdleTopicsRateIsUnknownAfterSomeMinutesOfSilence() {
+        report("users", 0, 0, 0, 240_000);
+        assertThat(written(DesiredStateVerb.FAILOVER)).containsEntry("users", MILLION);
+        report("users", 0, 0, 0, 360_000);
+        report("orders", 0, 0, 0, 360_000);
+        report("orders", 1, 0, 10, 360_000);
+        assertThat(written(DesiredStateVerb.FAILOVER))
+                .containsEntry("users", 1_000 * MILLION)
+                .containsEntry("orders", MILLION);
+    }
+
     @Test
     void anOldReportDoesNotShowThatTheSourceWorks() {
-        assertThat(written(DesiredStateVerb.STOP, derived(DesiredStateVerb.STOP, NOW_MS + 600_000)))
+        assertThat(written(DesiredStateVerb.STOP, derived(DesiredStateVerb.STOP, NOW_MS + 120_000)))
                 .containsEntry("users", MILLION);
     }
 
