@@ -92,7 +92,9 @@ public record MirrorChanges(Invocation call, ChangeMode change) {
             String effect = destination.readToEnd(plan::effect);
             consent.ask(call, "delete", destination, effect);
         }
+        List<String> unraised = new PendingMinInSync(call, destination, plan.topics()).await(change);
         return new Change(call, change, "delete", call.mirror(), stamp)
-                .run(destination, view -> plan.decide(view, stamp));
+                .run(destination, view -> plan.decide(view, stamp))
+                .with(unraised, Map.of());
     }
 }
