@@ -125,6 +125,10 @@ final class OffsetGapTest {
     private void unsetWithRate(double peak) {
         assertThat(cluster.run("config", "west", "--unset", OffsetGaps.SETTING).exitCode())
                 .isZero();
+        reportRate(peak);
+    }
+
+    private void reportRate(double peak) {
         PartitionProgress report =
                 Samples.progress("west", "users", 0, LMO + 10, LMO).inSnapshot(new Activity(0, 0, 9, false, peak));
         cluster.progress.put(report.partition(), report);
@@ -161,6 +165,27 @@ final class OffsetGapTest {
         stopsWith(LMO, 0);
         assertThat(run(ExitCode.OK, "stop", "--yes")).doesNotContain("offset gap");
         assertThat(requested()).isZero();
+    }
+
+    @Test
+    void theFirstFailoverAfterAStopNamesTheTopicsWithoutAGap() {
+        unsetWithRate(1);
+        stopsWith(LMO, 0);
+        run(ExitCode.OK, "stop", "--yes");
+        assertThat(run(ExitCode.OK, "stop", "--yes")).doesNotContain("offset gap");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("stopped earlier without an offset gap: users");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("offset gap");
+    }
+
+    @Test
+    void aDrillThatBecomesTheFailoverNamesAGapThatTheSourceMayHavePassed() {
+        unsetWithRate(1);
+        stopsWith(LMO + 1_000_000, 1_000_000);
+        run(ExitCode.OK, "failover", "--drill --yes");
+        assertThat(run(ExitCode.OK, "failover", "--dry-run")).doesNotContain("may have passed");
+        reportRate(5_000);
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("the source may have passed: users");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("may have passed");
     }
 
     @Test

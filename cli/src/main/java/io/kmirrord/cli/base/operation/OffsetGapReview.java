@@ -26,10 +26,15 @@ import java.util.function.Predicate;
  *
  * @param requested by topic; only topics with a gap
  * @param earlier selected topics that another command has opened without a gap, although this one would leave one
+ * @param outgrown selected topics whose gap is from an earlier stop or drill, and smaller than this command would leave
  * @param chosen whether the operator chose the size. A derived one is only an estimate, so any gap that is large enough will do
  */
 record OffsetGapReview(
-        Map<String, Long> requested, List<String> earlier, boolean chosen, List<PartitionEvidence> partitions) {
+        Map<String, Long> requested,
+        List<String> earlier,
+        List<String> outgrown,
+        boolean chosen,
+        List<PartitionEvidence> partitions) {
     /** Key among the details. */
     private static final String KEY = "offset gap";
 
@@ -41,15 +46,18 @@ record OffsetGapReview(
      * now.
      *
      * @param own the topics that the command stops, or whose stop it repeats
+     * @param activated see {@link Opening#activated}
      */
     static OffsetGapReview of(
             OffsetGapPlan gap,
             MirrorSnapshot before,
             Predicate<String> selected,
             Set<String> own,
+            Set<String> activated,
             List<PartitionEvidence> partitions) {
         Map<String, Long> requested = new HashMap<>();
         List<String> earlier = new ArrayList<>();
+        List<String> outgrown = new ArrayList<>();
         Optional<Long> chosen = gap.chosen(before);
         for (DesiredTopic topic : before.topics().values()) {
             String name = topic.topic();
@@ -59,6 +67,11 @@ record OffsetGapReview(
             boolean drilled = before.drilled().contains(name);
             long size =
                     drilled || own.contains(name) || !OffsetGapPlan.isOpen(before, topic) ? gap.of(before, topic) : 0;
+            // The source can have received records since, but an open topic cannot get a larger gap.
+            boolean tooSmall = activated.contains(name) && gap.isOutgrown(before, topic);
+            if (tooSmall && topic.desired().offsetGap() > 0) {
+                outgrown.add(name);
+            }
             if (size > 0) {
                 requested.put(name, size);
             } else if (topic.desired().offsetGap() == 0 && chosen.orElse(0L) > 0) {
@@ -67,11 +80,12 @@ record OffsetGapReview(
                 } else {
                     earlier.add(name);
                 }
-            } else if (drilled && chosen.isEmpty() && !StreamsTopics.isInternal(name)) {
+            } else if ((tooSmall && topic.desired().offsetGap() == 0)
+                    || (drilled && chosen.isEmpty() && !StreamsTopics.isInternal(name))) {
                 earlier.add(name);
             }
         }
-        return new OffsetGapReview(requested, earlier, chosen.isPresent(), partitions);
+        return new OffsetGapReview(requested, earlier, outgrown, chosen.isPresent(), partitions);
     }
 
     private List<String> notes(String text, List<String> names) {
@@ -81,6 +95,10 @@ record OffsetGapReview(
         }
         if (!earlier.isEmpty()) {
             notes.add("warning: stopped earlier without an offset gap: " + Texts.some(earlier));
+        }
+        if (!outgrown.isEmpty()) {
+            notes.add("warning: stopped earlier with an offset gap that the source may have passed: "
+                    + Texts.some(outgrown));
         }
         return notes;
     }

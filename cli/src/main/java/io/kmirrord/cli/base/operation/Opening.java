@@ -27,6 +27,7 @@ import io.kmirrord.model.assessment.Move;
 import io.kmirrord.model.assessment.MoveEffect;
 import io.kmirrord.model.assessment.MoveRule;
 import io.kmirrord.model.assessment.SyncReason;
+import io.kmirrord.model.stage.MirroredTopics;
 import io.kmirrord.model.view.Coordinated;
 import io.kmirrord.model.view.FencedTopic;
 import io.kmirrord.model.view.RecordValue;
@@ -50,8 +51,10 @@ import java.util.stream.Collectors;
  *
  * @param before the mirror before the stop, which ends the failures and reports that the findings come from
  * @param heartbeats of the same time
+ * @param activated the topics that a stop or drill has opened, and whose applications move only with this command
  */
-public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats, OffsetGapPlan gap) {
+public record Opening(
+        MoveCheck check, MirrorSnapshot before, Heartbeats heartbeats, OffsetGapPlan gap, Set<String> activated) {
     /** Key among the details of the history. */
     private static final String FINDINGS = "findings";
 
@@ -70,7 +73,8 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                     return check.move() == Move.FAILOVER ? MissingTopics.recalled(view, facts) : facts;
                 }),
                 check.call().heartbeatsAtHand(check.destination()),
-                new OffsetGapPlan(Optional.of(0L)));
+                new OffsetGapPlan(Optional.of(0L)),
+                Set.of());
     }
 
     /** Returns a copy for a stop that can have an offset gap. Deriving its size can take some seconds, but cannot fail. */
@@ -81,7 +85,12 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
                         check.destination().progressAtHand(check.mirror(), check.selected()),
                         check.call().clock().millis(),
                         verb == DesiredStateVerb.STOP));
-        return new Opening(check, before, heartbeats, sized);
+        Set<String> opened = new HashSet<>();
+        if (verb == DesiredStateVerb.FAILOVER) {
+            opened.addAll(before.drilled());
+            opened.addAll(check.destination().read(view -> MirroredTopics.plainlyStopped(view, check.mirror())));
+        }
+        return new Opening(check, before, heartbeats, sized, opened);
     }
 
     private Heartbeats judged() {
@@ -100,7 +109,7 @@ public record Opening(MoveCheck check, MirrorSnapshot before, Heartbeats heartbe
     }
 
     private OffsetGapReview gaps(Evidence evidence) {
-        return OffsetGapReview.of(gap, before, check.selected(), ownTopics(), evidence.partitions());
+        return OffsetGapReview.of(gap, before, check.selected(), ownTopics(), activated, evidence.partitions());
     }
 
     /** Adds the findings to the report of a command that does not wait. */

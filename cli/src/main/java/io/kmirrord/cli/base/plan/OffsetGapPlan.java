@@ -56,6 +56,12 @@ public record OffsetGapPlan(Optional<Long> flag, GapSizes sizes, long confirmedL
                 : chosen(facts).orElseGet(() -> sizes.of(facts, topic, confirmedLoss));
     }
 
+    /** Returns whether a stopped topic has a smaller gap than the one that would be derived now. */
+    public boolean isOutgrown(MirrorSnapshot facts, DesiredTopic topic) {
+        return chosen(facts).isEmpty()
+                && sizes.of(facts, topic, 0) > topic.desired().offsetGap();
+    }
+
     /** Returns the flag, or else the setting; empty if the size is derived. No other setting needs to be valid. */
     public Optional<Long> chosen(MirrorSnapshot facts) {
         String setting = facts.definition().config().getOrDefault(OffsetGaps.SETTING, "");
