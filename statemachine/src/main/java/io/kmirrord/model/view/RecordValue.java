@@ -289,7 +289,7 @@ public sealed interface RecordValue
      * @param ownPlaces groups that have their own offsets on the destination, in order: they had members, or were ahead of a source offset
      *     that had not moved backwards. A list as long as {@link #MOST_OWN_PLACES} stands for all groups
      * @param groups origins of the offsets of synced groups, in order; an earlier release drops them when it writes
-     * @param localGroups groups that clients of the destination have used in this generation, in order; the sync does not advance them
+     * @param localGroups groups that clients of the destination have used since the last move, in order; the sync does not advance them
      * @param firstEnds by partition, where its first replication ends, if its first round found that incomplete. Until then it holds
      *     back no group
      */

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics their desired states
  * @param partitions their recorded states in the topic's current generation
  * @param switching topics that an unfinished switchover has closed on the source; all during a drill, whose applications read the others too
+ * @param reversed topics whose source has mirrored them from this cluster, or may have
  */
 record GroupFacts(
         @Nullable GroupSettings settings,
@@ -64,7 +65,8 @@ record GroupFacts(
         GroupType type,
         Map<String, DesiredTopic> topics,
         Map<TopicPartition, Recorded> partitions,
-        Set<String> switching) {
+        Set<String> switching,
+        Set<String> reversed) {
 
     static final GroupFacts NONE = new GroupFacts(
             null,
@@ -80,6 +82,7 @@ record GroupFacts(
             GroupType.CONSUMER,
             Map.of(),
             Map.of(),
+            Set.of(),
             Set.of());
 
     GroupFacts {
@@ -94,6 +97,7 @@ record GroupFacts(
         topics = Map.copyOf(topics);
         partitions = PartitionMaps.copyOf(partitions);
         switching = Set.copyOf(switching);
+        reversed = Set.copyOf(reversed);
     }
 
     /** Returns whether any of its groups is to be synced. */
@@ -122,7 +126,8 @@ record GroupFacts(
                 type,
                 topics,
                 partitions,
-                switching);
+                switching,
+                reversed);
     }
 
     /**
@@ -239,15 +244,8 @@ record GroupFacts(
             Map<String, DesiredTopic> desiredStates = view.topics(mirror);
             Map<String, Long> generations = new HashMap<>();
             desiredStates.forEach((topic, desired) -> generations.put(topic, desired.generation()));
-            Map<String, RecordValue.GroupSync> synced = new HashMap<>();
-            List<RecordKey> outdated = new ArrayList<>();
-            type.recorded(view, mirror).forEach((key, value) -> {
-                if (generations.getOrDefault(key.topic(), -1L) == key.generation()) {
-                    synced.put(key.topic(), value);
-                } else {
-                    outdated.add(key.key());
-                }
-            });
+            SyncRecords records = SyncRecords.read(view, mirror, type);
+            Map<String, RecordValue.GroupSync> synced = records.current();
             Map<TopicPartition, Recorded> recorded = PresentStates.recorded(view, mirror, desiredStates);
             Map<TopicPartition, List<Cut>> cuts = cuts(view, mirror, generations, recorded, synced);
             Map<TopicPartition, StateName> states = new HashMap<>();
@@ -279,7 +277,7 @@ record GroupFacts(
                     cuts,
                     owed,
                     synced,
-                    outdated,
+                    records.outdated(),
                     SyncReports.of(view, mirror, type.subject()),
                     RemovalDelay.of(definition),
                     type,
@@ -290,8 +288,19 @@ record GroupFacts(
                             : SyncReports.of(view, mirror, UnfinishedSwitchover.SUBJECT).values().stream()
                                     .flatMap(report -> report.skipped().stream())
                                     .map(Skipped::name)
-                                    .collect(Collectors.toSet()));
+                                    .collect(Collectors.toSet()),
+                    desiredStates.values().stream()
+                            .filter(topic -> mayBeReversed(view, topic))
+                            .map(DesiredTopic::topic)
+                            .collect(Collectors.toSet()));
         });
+    }
+
+    /** A start that creates the topic always writes the record of its configs. */
+    private static boolean mayBeReversed(StateView view, DesiredTopic topic) {
+        return view.get(new RecordKey.ConfigSync(topic.mirror(), topic.topic(), topic.generation()))
+                .map(sync -> ((RecordValue.ConfigSync) sync).origins().reversal() != null)
+                .orElse(true);
     }
 
     private static Map<Pair, CutOwed> owed(Map<String, RecordValue.GroupSync> synced) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the groups that clients of the destination have used in a topic since its start. The sync does not advance them, because they
  * would skip the records that only their namesake on the source has read. A group stays local until its offsets in the topic are deleted
- * on the destination, or the topic starts again.
+ * on the destination, or a move ends the mirroring of the topic ({@link SyncRecords}).
  *
  * <p>Kafka does not report who committed an offset, or when. The evidence is a member that is assigned the topic, or an offset that changes
  * between two rounds to a value that the sync did not send. Confined to one thread at a time.
@@ -61,6 +61,12 @@ public final class LocalGroups {
         /** Groups that have had members ever since the first round or a switchover. A member that has moved stays until its timeout. */
         final Set<String> lingering = new HashSet<>();
 
+        /**
+         * Members linger only for the grace period, because no move explains them, and the previous coordinator may have run a release that
+         * records no local groups.
+         */
+        boolean lingersBriefly;
+
         /** Partitions that were MIRRORING in an earlier round. Before that, the end of a drill restores their offsets. */
         final Set<TopicPartition> watched = new HashSet<>();
 
@@ -75,6 +81,7 @@ public final class LocalGroups {
             inherited = !recorded.partitions().isEmpty();
             created = !inherited && round.facts().isCreated(name);
             local = new TreeSet<>(recorded.localGroups());
+            lingersBriefly = inherited && !round.facts().reversed().contains(name);
         }
     }
 
@@ -91,12 +98,11 @@ public final class LocalGroups {
     /** Returns by group the topics in which it is recorded as local. Reads a view, on its thread. */
     public static Map<String, Set<String>> recorded(StateView view, String mirror, GroupType type) {
         Map<String, Set<String>> found = new TreeMap<>();
-        type.recorded(view, mirror)
-                .forEach((key, sync) -> view.desiredTopic(mirror, key.topic())
-                        .filter(desired -> desired.generation() == key.generation())
-                        .ifPresent(_ -> sync.localGroups()
-                                .forEach(group -> found.computeIfAbsent(group, _ -> new TreeSet<>())
-                                        .add(key.topic()))));
+        SyncRecords.read(view, mirror, type)
+                .current()
+                .forEach((topic, sync) -> sync.localGroups()
+                        .forEach(group -> found.computeIfAbsent(group, _ -> new TreeSet<>())
+                                .add(topic)));
         return found;
     }
 
@@ -160,6 +166,10 @@ public final class LocalGroups {
             Topic topic = topics.computeIfAbsent(name, _ -> new Topic(round, name, reading, nowMs));
             if ((first && !topic.created) || switchingUntilMs.containsKey(name)) {
                 topic.lingering.addAll(active);
+            }
+            topic.lingersBriefly &= !switchingUntilMs.containsKey(name);
+            if (topic.lingersBriefly && nowMs >= topic.graceEndMs) {
+                topic.lingering.clear();
             }
             topic.watched.removeIf(facts::isStopped);
             topic.local.removeIf(group -> !round.scope().means(group));

@@ -34,6 +34,7 @@ final class DiscardedStopRoundTest {
                 read.type(),
                 read.topics(),
                 read.partitions(),
+                Set.of(),
                 Set.of());
         GroupOffsets none = new GroupOffsets(Map.of(), Map.of());
         GroupRound round = new GroupRound(

@@ -190,6 +190,8 @@ final class GroupSyncTest {
         site.generation(8);
         assertThat(round(other)).isEmpty();
         assertThat(site.here.committed("g", A0)).isEqualTo(at(50, 3));
+        // The record of a local group is removed once its successor is stored.
+        round(other);
         Set<RecordKey.GroupSync> syncs =
                 site.topic.ask(view -> Set.copyOf(view.groupSyncs(MIRROR).keySet()));
         assertThat(syncs).containsExactly(new RecordKey.GroupSync(MIRROR, "a", 8));

@@ -7,20 +7,27 @@ import static io.kmirrord.daemon.coordinator.sync.groups.GroupsFixture.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.kmirrord.daemon.fake.RecordedStates;
+import io.kmirrord.model.view.ConfigOrigins;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.RejectedOperation;
 import io.kmirrord.model.view.Skipped;
 import io.kmirrord.statemachine.Desired;
+import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.mirror.StateValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Group {@code g} was synced at offset 20, and is then used on the destination. */
 final class LocalGroupsTest {
@@ -127,11 +134,166 @@ final class LocalGroupsTest {
         assertThat(round()).extracting(Skipped::reason).containsExactly("GROUP_ACTIVE", "GROUP_ON_BOTH");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "failover --drill, done, true",
+        "failover --consistent --drill, done, true",
+        "stop, done, true",
+        "promote, failed, true",
+        "failover --consistent, rejected, true",
+        "failover, failed, false",
+        "failover --consistent, done, false",
+        "promote, done, false",
+        "switchover, done, false"
+    })
+    void onlyAMoveReturnsALocalGroupToTheSync(String verb, String result, boolean stays) {
+        useOnTheDestination();
+        operation(verb, "a", 7, result);
+        site.generation(8);
+        sync = site.sync(site.commits(), GroupType.CONSUMER, 2);
+        round();
+        round();
+        assertThat(site.topic.ask(view -> view.groupSyncs("m")).keySet())
+                .extracting(RecordKey.GroupSync::generation)
+                .containsExactly(8L);
+        if (stays) {
+            assertLocalAt(20);
+        } else {
+            assertSynced();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 7", "a, 6"})
+    void aMoveOfAnotherTopicOrGenerationLeavesAGroupLocal(String topic, long atMs) {
+        useOnTheDestination();
+        operation("failover", topic, atMs, "done");
+        site.generation(8);
+        assertLocalAt(20);
+    }
+
+    @Test
+    void aGroupStaysLocalWhileOtherTopicsResumeFirst() {
+        useOnTheDestination();
+        UUID other = new UUID(2, 2);
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "b", 8, 0, "op"),
+                StateValues.topic(other, Desired.MIRRORING, false, false, 0));
+        var mirroring = RecordedStates.of("m", "b", other, 0, 8, StateName.MIRRORING, null);
+        site.topic.put(mirroring.key(), mirroring.value());
+        site.source.log(new TopicPartition("b", 0), 0, 0);
+        site.here.log(new TopicPartition("b", 0), 0, 0);
+        site.topic.put(
+                new RecordKey.MirrorTopic("m", "a", 8, 0, "op"),
+                StateValues.topic(GroupsFixture.A, Desired.MIRRORING, false, false, 0));
+        round();
+        Map<String, Set<String>> recorded = site.topic.ask(view -> LocalGroups.recorded(view, "m", GroupType.CONSUMER));
+        assertThat(recorded).isEqualTo(Map.of("g", Set.of("a")));
+
+        site.generation(9);
+        assertLocalAt(20);
+    }
+
+    private void useOnTheDestination() {
+        site.here.assign("g", A0);
+        round();
+        site.here.kind("g", GroupList.Kind.EMPTY);
+    }
+
+    private void operation(String verb, String topic, long atMs, String result) {
+        site.topic.put(
+                new RecordKey.Operation("m", "end"),
+                new RecordValue.Operation(verb, List.of(topic), "user", "host", "1", atMs));
+        site.topic.put(
+                new RecordKey.OperationOutcome("m", "end"),
+                new RecordValue.Outcome(
+                        result.equals("done"),
+                        "",
+                        -1,
+                        atMs,
+                        result.equals("rejected") ? new RejectedOperation("1").details() : Map.of()));
+    }
+
+    /** The previous coordinator has not recorded the members. */
+    private void inheritMembers(ConfigOrigins.@Nullable Reversal reversal) {
+        site.topic.put(
+                new RecordKey.ConfigSync("m", "a", 7),
+                new RecordValue.ConfigSync(
+                        1, Map.of(), Map.of(), false, 0, new ConfigOrigins(true, Map.of(), reversal)));
+        site.here.assign("g", A0);
+        sync = site.sync(site.commits(), GroupType.CONSUMER, 2);
+        round();
+    }
+
+    @Test
+    void inheritedMembersCountAfterTheGracePeriodWithoutACommit() {
+        inheritMembers(null);
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertLocalAt(20);
+    }
+
+    @Test
+    void inheritedMembersThatLeaveWithinTheGracePeriodDoNotCount() {
+        inheritMembers(null);
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS - 1);
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void inheritedMembersOnAFormerSourceDoNotCount() {
+        inheritMembers(new ConfigOrigins.Reversal(Map.of(), false, Map.of()));
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertSynced();
+    }
+
+    @Test
+    void inheritedMembersOfAnAbortedSwitchoverDoNotCount() {
+        inheritMembers(null);
+        sync.forMove(Set.of(A0, A1), true);
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        round();
+        assertSynced();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commitsFromBeforeTheStartDoNotCount(boolean hadMembers) {
+        for (String group : List.of("g", "later")) {
+            site.here.commit(group, A0, at(30, 3));
+            if (hadMembers) {
+                site.here.join(group);
+            }
+        }
+        site.generation(8);
+        round();
+        site.nowMs.addAndGet(LocalGroups.GRACE_MS);
+        site.source.commit("later", A0, at(80, 3));
+        assertSynced();
+        assertThat(site.here.committed("later", A0)).isEqualTo(at(80, 3));
+    }
+
+    @Test
+    void aShareGroupWithMembersStaysLocalUntilItsOffsetsAreDeleted() {
+        sync = site.sync(site.commits(), GroupType.SHARE, 1);
+        round();
+        site.here.kind("g", GroupList.Kind.ACTIVE);
+        round();
+        assertLocalAt(20);
+
+        site.generation(8);
+        assertLocalAt(20);
+        assertThat(round().getFirst().text()).contains("`kafka-share-groups.sh ");
+        site.here.delete("g", Set.of(A0));
+        assertSynced();
+    }
+
     @Test
     void aDrillAndMembersThatOutlastItDoNotCount() {
         site.here.assign("g", A0);
         site.here.join("g");
-        round();
         site.here.commit("g", A0, at(30, 3));
         site.generation(8);
         round();

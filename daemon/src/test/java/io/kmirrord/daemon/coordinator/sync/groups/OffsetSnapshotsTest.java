@@ -74,8 +74,10 @@ final class OffsetSnapshotsTest {
         assertThat(sync.rounds().lastSuccess().ageMs()).isLessThan(20_000);
     }
 
-    @Test
-    void theSyncAdvancesUnderASteadyLag() {
+    @ParameterizedTest
+    @EnumSource
+    void theSyncAdvancesUnderASteadyLag(GroupType type) {
+        sync = site.sync(site.commits(), type, 1);
         syncedAt20();
         for (long end = 25; end <= 100; end += 5) {
             long replicated = Math.max(20, end - 15);
@@ -108,8 +110,10 @@ final class OffsetSnapshotsTest {
         assertAt(50);
     }
 
-    @Test
-    void firstOffsetsAndRewindsDoNotWaitAndARewindDiscardsOlderSnapshots() {
+    @ParameterizedTest
+    @EnumSource
+    void firstOffsetsAndRewindsDoNotWaitAndARewindDiscardsOlderSnapshots(GroupType type) {
+        sync = site.sync(site.commits(), type, 1);
         syncedAt20();
         copy(50);
         site.source.commit("new", A0, at(70, 3));
@@ -229,8 +233,10 @@ final class OffsetSnapshotsTest {
         assertAt(30);
     }
 
-    @Test
-    void aPlannedMoveWaitsOnlyForItsOwnPartitions() {
+    @ParameterizedTest
+    @EnumSource
+    void aPlannedMoveWaitsOnlyForItsOwnPartitions(GroupType type) {
+        sync = site.sync(site.commits(), type, 1);
         syncedAt20();
         copy(50);
         sync.forMove(Set.of(A0, A1), false);
