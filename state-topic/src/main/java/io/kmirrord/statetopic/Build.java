@@ -29,7 +29,7 @@ public record Build(String version, String commit) {
         }
     }
 
-    /** Parses {@link #text}. Accepts any string; releases before 0.2.0 report no commit. */
+    /** Parses {@link #text}. Accepts any string. */
     public static Build parse(String text) {
         int plus = text.lastIndexOf('+');
         return plus < 0 ? new Build(text, UNKNOWN) : new Build(text.substring(0, plus), text.substring(plus + 1));

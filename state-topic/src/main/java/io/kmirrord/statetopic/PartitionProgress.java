@@ -19,7 +19,7 @@ import io.kmirrord.statemachine.PartitionId;
  * @param atMs wall clock of the daemon
  * @param snapshot whether its daemon repeats it every few seconds; daemons of earlier releases write only changes
  * @param yielding whether yielding to the destination's producers slows its replication down; false from earlier releases
- * @param confirmation of {@code sourceEnd}; stays the last component, because 0.2.0 finds the end of a record by it
+ * @param confirmation of {@code sourceEnd}
  */
 public record PartitionProgress(
         PartitionId partition,
@@ -52,7 +52,7 @@ public record PartitionProgress(
         public static final Confirmation NONE = new Confirmation(-1, -1, false);
     }
 
-    /** Creates a report as 0.2.0 wrote it. */
+    /** Creates a report without rates and without a confirmation. */
     public PartitionProgress(
             PartitionId partition,
             String topic,

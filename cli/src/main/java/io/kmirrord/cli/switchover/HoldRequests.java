@@ -132,7 +132,8 @@ public record HoldRequests(Invocation call, PairedCluster source) {
         RecordValue.Heartbeat heartbeat = heartbeats.byNode().get(node);
         if (heartbeat == null) {
             // A daemon that may not write to the state topic cannot report that either.
-            return heartbeats.problem(node) + ", which is not running or lacks a permission (docs/deploy/security.md)";
+            return heartbeats.problem(node)
+                    + ", which is not running or lacks a permission (docs/reference/permissions.md)";
         }
         // Only a new hold needs the feature, and it needs every daemon.
         if (quorum == Quorum.ALL && heartbeat.bridge().unavailable().contains(Response.BridgeState.SWITCHOVER)) {

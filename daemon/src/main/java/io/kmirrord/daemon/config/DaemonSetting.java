@@ -31,8 +31,8 @@ public final class DaemonSetting {
     static final Setting<Map<String, String>> KAFKA = TABLE.prefixed(
             "kafka.",
             "Property KEY of the Kafka clients that connect to the destination, such as"
-                    + " `kafka.security.protocol`. See [security.md](security.md), which also lists the permissions"
-                    + " that the daemon needs. Credentials are reloaded without a restart");
+                    + " `kafka.security.protocol`. See [security.md](security.md)."
+                    + " Credentials are reloaded without a restart");
 
     static final Setting<Long> FETCH_MEMORY = TABLE.number(
             "fetch.memory.bytes", 192 * MIB, 4 * MIB, TIB, "Maximum memory for fetched data, across all partitions");

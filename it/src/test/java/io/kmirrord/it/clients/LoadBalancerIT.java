@@ -68,7 +68,7 @@ final class LoadBalancerIT {
         awaitTraffic(consumer);
         assertThat(List.of(status("west"), status("east"))).containsExactly(503, 200);
         String east = clusterId(sites.clientAddress("east"));
-        await("the configuration of 0.4.0 follows too")
+        await("the configuration with one address follows too")
                 .atMost(PATIENCE)
                 .until(() -> clusterId(released.bootstrap(Fleet.INPUT)).equals(east));
         List<Long> replicated = producer.values();

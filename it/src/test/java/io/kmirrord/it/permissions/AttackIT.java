@@ -247,7 +247,7 @@ class AttackIT {
         }
     }
 
-    /** Writes records with which this one permission used to halt every command and every daemon, or to escape the salvage directory. */
+    /** Writes records that must halt no command and no daemon, and must not escape the salvage directory. */
     private static void writeWhatNobodyCanRead() {
         String mirror = "{'type':'Mirror','v':1,'config':{},'includes':[],'excludes':[],'sourceClusterId':null,"
                 + "'sinceGeneration':1,'deleted':false,'atMs':1}";

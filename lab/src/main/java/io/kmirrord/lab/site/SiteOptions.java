@@ -40,7 +40,7 @@ public final class SiteOptions {
     @Option(
             names = "--secured",
             description =
-                    "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/deploy/security.md.")
+                    "Enable TLS, authentication and ACLs in both clusters, with the permissions in docs/reference/permissions.md.")
     private boolean secured;
 
     /** Returns the validated values. */

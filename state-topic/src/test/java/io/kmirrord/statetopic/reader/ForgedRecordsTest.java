@@ -88,7 +88,7 @@ final class ForgedRecordsTest {
                 .contains("topic is null");
     }
 
-    /** Requests in this topic used to move fences; no request does that any more. */
+    /** No request in this topic moves a fence. */
     @Test
     void aFenceOfAMirrorWithoutANameIsRejected() {
         assertThat(refusal(

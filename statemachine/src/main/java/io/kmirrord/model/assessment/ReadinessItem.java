@@ -76,7 +76,7 @@ public record ReadinessItem(
         Objects.requireNonNull(others);
         steps = List.copyOf(steps);
         settings = Map.copyOf(settings);
-        // Coordinators before 0.7.0 write neither.
+        // A stored report can lack both.
         intended = Objects.requireNonNullElse(intended, Affected.NONE);
         notChecked = Objects.requireNonNullElse(notChecked, Affected.NONE);
     }

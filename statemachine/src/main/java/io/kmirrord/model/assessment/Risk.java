@@ -56,7 +56,7 @@ public enum Risk {
     NO_AUTHORIZER(
             Status.OPEN,
             "the destination has no authorizer, so every client could read and write",
-            "set authorizer.class.name on the destination's nodes, as docs/deploy/security.md describes"),
+            "set authorizer.class.name on the destination's nodes"),
     USERS_MISSING(
             Status.OPEN,
             "these SCRAM users could not authenticate",

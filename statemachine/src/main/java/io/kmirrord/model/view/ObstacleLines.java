@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record ObstacleLines(List<Line> lines, int omitted) {
     public static final ObstacleLines NONE = new ObstacleLines(List.of(), 0);
 
-    /** Key among the details: the cause of each line. Releases up to 0.4.0 lack it, so their lines are not grouped. */
+    /** Key among the details: the cause of each line. */
     private static final String CAUSES = "obstacle causes";
 
     private static final String LEFT_BEHIND = "left";

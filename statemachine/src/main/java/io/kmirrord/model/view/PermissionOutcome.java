@@ -81,7 +81,7 @@ public record PermissionOutcome(List<MissingGrant> missing, List<String> unteste
                                 .collect(Collectors.toSet())));
     }
 
-    /** A mirrorctl before 0.7.0 prints every unknown detail of a failed check as a problem, so this has the form of one. */
+    /** Returns the detail of a check, in the form that mirrorctl 0.7.0 reads too. */
     String stored() {
         List<String> entries = new ArrayList<>(List.of(entry(SOURCE, sourceServers)));
         untested.forEach(why -> entries.add(entry(UNTESTED, why)));

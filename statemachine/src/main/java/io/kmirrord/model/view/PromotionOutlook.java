@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A survey's prediction for a promotion. Releases up to 0.5.0 respond with {@link #NONE}. Immutable.
+ * A survey's prediction for a promotion. Immutable.
  *
  * @param obstacles for which the coordinator would reject a promotion without waiting
  * @param incomplete whether one of a promotion's checks failed or took too long, so that there can be further objections

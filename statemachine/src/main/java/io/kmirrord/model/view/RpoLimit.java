@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param discontinuities a count that grows with each gap and truncation of the generation, as it was before the proof
  * @param proven whether every source leader was seen to enforce and meet the limit, and none has been seen without it since
  * @param releaseAfterMs after which a closed source partition reopens; 0: never
- * @param provenUntilRelease replaces {@code proven} under an automatic release, for which mirrorctl 0.3.0 would state a false bound
+ * @param provenUntilRelease replaces {@code proven} under an automatic release
  * @param pending whether the {@link RpoProof}s of the daemons may prove the limit
  */
 public record RpoLimit(

@@ -7,7 +7,7 @@ import java.util.List;
  * A daemon's view of the RPO limits. Written when it changes. Component names are those of the JSON.
  *
  * @param alarms the topics that have used at least half of their limit
- * @param enforced on a source, all limits of the cluster; daemons of 0.3.0 report none
+ * @param enforced on a source, all limits of the cluster
  */
 public record RpoReport(List<Alarm> alarms, List<Enforced> enforced) implements RpoValue {
     /**

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sets of topics that transactions connect, as a consistent failover finds them. Immutable.
  *
- * @param sets the most urgent first; none if the coordinator is of release 0.2.0
+ * @param sets the most urgent first
  * @param omitted further sets that are not listed
  * @param confirmLoss the value of {@code --confirm-loss} that the failover needs; null if it needs none
  */

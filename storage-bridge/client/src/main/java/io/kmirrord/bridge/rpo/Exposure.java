@@ -10,7 +10,7 @@ package io.kmirrord.bridge.rpo;
 public record Exposure(long ageMs, long waitingMs) {
     public static final Exposure NONE = new Exposure(-1, -1);
 
-    /** The exposure of a leader that has released its limit automatically. Daemons of 0.3.0 read it as {@link #NONE}. */
+    /** The exposure of a leader that has released its limit automatically. */
     public static final Exposure RELEASED = new Exposure(-1, -2);
 
     /** Every election closes a partition briefly, which is not worth an alert. */

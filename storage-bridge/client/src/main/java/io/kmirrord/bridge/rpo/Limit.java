@@ -55,8 +55,7 @@ public record Limit(
     }
 
     /**
-     * The options that limits of 0.3.0 lack. Each is stored as a word without a colon, which no principal equals. A bridge of 0.3.0
-     * therefore reads the limit and ignores its terms: it never admits a write that an enforced limit forbids.
+     * The options of a limit. Each is stored as a word without a colon, which no principal equals.
      *
      * @param inherited whether a new leader continues from the confirmed time that an earlier leader recorded
      * @param releaseAfterMs for how long a leader rejects writes before it reopens until the mirror has caught up; 0: indefinitely

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class ActivePage {
     static final String PREFIX = "/active/";
 
-    /** Not below {@link #PREFIX}, where a daemon of 0.4.0 would report the role {@code none} for an active cluster. */
     static final String TOPIC_PREFIX = "/active-topic/";
 
     /** Short, because these requests share their threads with the liveness probe. */
