@@ -116,6 +116,7 @@ final class MirrorLease implements AutoCloseable {
                 () -> source.admin().groups(),
                 parts.groups(),
                 parts.destination()::topicIds,
+                parts.destination()::onlyMarkers,
                 parts.configs(),
                 parts.commits().apply(GroupType.CONSUMER, mirror),
                 GroupType.CONSUMER));
@@ -124,6 +125,7 @@ final class MirrorLease implements AutoCloseable {
                 () -> source.admin().shareGroups(),
                 parts.shares(),
                 parts.destination()::topicIds,
+                parts.destination()::onlyMarkers,
                 parts.configs(),
                 parts.commits().apply(GroupType.SHARE, mirror),
                 GroupType.SHARE));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.Undrained;
 import io.kmirrord.daemon.coordinator.job.DestinationAccess;
@@ -256,6 +257,11 @@ public final class FakeDestination implements DestinationAccess {
     @Override
     public synchronized Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout) {
         return partitions.stream().collect(Collectors.toMap(one -> one, one -> transactional.contains(one.topic())));
+    }
+
+    @Override
+    public Map<TopicPartition, Boolean> onlyMarkers(Map<TopicPartition, MarkerQuery.Range> ranges) {
+        return Map.of();
     }
 
     public synchronized void defaultReplicas(int factor) {

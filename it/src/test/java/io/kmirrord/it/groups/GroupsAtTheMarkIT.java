@@ -196,6 +196,32 @@ final class GroupsAtTheMarkIT {
                 .isEqualTo(LMO);
     }
 
+    /** Sarama commits the offset after its last message, which in a transactional topic is that of a marker. */
+    @Test
+    @Order(2)
+    void aGroupAtTheLastTransactionMarkerMovesPastTheGap() throws Exception {
+        TopicPartition paid = first("paid");
+        Records.create(sites.cluster("west"), paid.topic(), 1, 1);
+        try (Producer<String, String> payer =
+                Clients.transactional(sites.cluster("west").bootstrapServers(), "payer")) {
+            payer.beginTransaction();
+            Clients.send(payer, paid.topic(), 0, "committed");
+            payer.commitTransaction();
+        }
+        west.commit("sarama", paid, 1);
+        west.commit("unread", paid, 0);
+        onEast(
+                "create payments --source west --topics paid --set groups.include=sarama,unread --set consistent.failover=false");
+        onEast("start payments");
+        soon().until(() -> offset(paid, OffsetSpec.latest()) == 2);
+        synced("payments", "sarama", paid, 1);
+        onEast("failover payments --yes");
+        long end = offset(paid, OffsetSpec.latest());
+        assertThat(end).isGreaterThan(1_000_000);
+        soon().untilAsserted(() -> assertThat(east.offset("sarama", paid)).isEqualTo(end));
+        assertThat(east.offset("unread", paid)).isZero();
+    }
+
     @Test
     @Order(3)
     void theSourcesRecordAtLmoIsReadAfterADrillEvenIfItsMarkHasExpired() {

@@ -49,7 +49,8 @@ final class TimeoutMarkersTest {
         Map<TopicPartition, LogOffsets> found =
                 TimeoutMarkers.without(Map.of(ORDERS, new LogOffsets(0, end, FIRST)), (_, keys) -> {
                     long from = Objects.requireNonNull(
-                            MarkerQuery.parse(keys).get(new MarkerQuery.Partition("orders-1", 2)));
+                                    MarkerQuery.parse(keys).get(new MarkerQuery.Partition("orders-1", 2)))
+                            .from();
                     try {
                         return Map.of(ORDERS, MarkerQuery.hasOnlyMarkers(offset -> read(offset, log), from, end));
                     } catch (IOException e) {
@@ -93,7 +94,11 @@ final class TimeoutMarkersTest {
 
     @Test
     void invalidAndRepeatedKeysAreLeftOut() {
-        assertThat(MarkerQuery.parse(List.of("a-0/7", "a-0/5", "a", "a-1/-1", "a-99999999999/1")))
-                .isEqualTo(Map.of(new MarkerQuery.Partition("a", 0), 5L));
+        assertThat(MarkerQuery.parse(List.of("a-0/7", "a-0/5", "a", "a-1/-1", "a-99999999999/1", "b-0/3/4")))
+                .isEqualTo(Map.of(
+                        new MarkerQuery.Partition("a", 0),
+                        new MarkerQuery.Range(5, Long.MAX_VALUE),
+                        new MarkerQuery.Partition("b", 0),
+                        new MarkerQuery.Range(3, 4)));
     }
 }

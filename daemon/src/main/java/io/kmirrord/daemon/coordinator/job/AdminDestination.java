@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.controller.ProducerIdDrain;
 import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
@@ -182,6 +183,11 @@ public record AdminDestination(Cluster cluster, ProducerIdDrain drain, Map<Strin
     @Override
     public Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout) {
         return new LeaderTransactions(cluster, client).find(partitions, timeout);
+    }
+
+    @Override
+    public Map<TopicPartition, Boolean> onlyMarkers(Map<TopicPartition, MarkerQuery.Range> ranges) {
+        return new LeaderTransactions(cluster, client).onlyMarkers(ranges);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.job;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.controller.DrainReport;
 import io.kmirrord.daemon.coordinator.sync.configs.ReplicaViews;
 import io.kmirrord.protocol.Endpoint;
@@ -54,6 +55,9 @@ public interface DestinationAccess {
      * missing permission fails the request.
      */
     Map<TopicPartition, Boolean> transactional(Set<TopicPartition> partitions, Duration timeout);
+
+    /** Requests whether ranges of offsets hold only transaction markers. A partition that does not respond is left out. */
+    Map<TopicPartition, Boolean> onlyMarkers(Map<TopicPartition, MarkerQuery.Range> ranges);
 
     /** Raises partition counts, by topic. Returns the errors of the topics for which that failed. */
     Map<String, Throwable> createPartitions(Map<String, Integer> totals);

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * The query for logs that have only transaction markers from an offset on, which Kafka shows only to a caller with READ. It is a
- * DescribeConfigs request with one resource, whose config keys are {@code TOPIC-PARTITION/OFFSET}. The response has a config
- * {@code TOPIC-PARTITION}, true or false, for each partition that the broker leads.
+ * DescribeConfigs request with one resource, whose config keys are {@code TOPIC-PARTITION/OFFSET}, optionally followed by
+ * {@code /END}. The response has a config {@code TOPIC-PARTITION}, true or false, for each partition that the broker leads.
  */
 public final class MarkerQuery {
     /** Invalid as a topic name, so a broker without the bridge rejects it. */
@@ -21,7 +21,7 @@ public final class MarkerQuery {
     /** One marker for each open transaction. It limits the work of a request handler. */
     private static final long MOST_MARKERS = 10_000;
 
-    private static final Pattern KEY = Pattern.compile("([^/]{1,249})-([0-9]{1,9})/([0-9]{1,18})");
+    private static final Pattern KEY = Pattern.compile("([^/]{1,249})-([0-9]{1,9})/([0-9]{1,18})(?:/([0-9]{1,18}))?");
 
     // The positions are those of message format 2.
     private static final int LENGTH_OFFSET = 8;
@@ -33,6 +33,13 @@ public final class MarkerQuery {
 
     /** A partition that a query names. */
     public record Partition(String topic, int index) {}
+
+    /**
+     * The offsets that a query is about.
+     *
+     * @param end exclusive; {@link Long#MAX_VALUE} for the log end offset
+     */
+    public record Range(long from, long end) {}
 
     /** The log of a partition. */
     @FunctionalInterface
@@ -47,16 +54,22 @@ public final class MarkerQuery {
         return topic + "-" + partition + "/" + offset;
     }
 
-    /** Returns the lowest offset of each partition, so that one request reads no log twice. Invalid keys are left out. */
-    public static Map<Partition, Long> parse(Collection<String> keys) {
-        Map<Partition, Long> offsets = new HashMap<>();
+    public static String key(String topic, int partition, Range range) {
+        return key(topic, partition, range.from()) + "/" + range.end();
+    }
+
+    /** Returns one range that covers the keys of each partition, so that one request reads no log twice. Invalid keys are left out. */
+    public static Map<Partition, Range> parse(Collection<String> keys) {
+        Map<Partition, Range> offsets = new HashMap<>();
         for (String key : keys) {
             Matcher parts = KEY.matcher(key);
             if (parts.matches()) {
                 offsets.merge(
                         new Partition(parts.group(1), Integer.parseInt(parts.group(2))),
-                        Long.parseLong(parts.group(3)),
-                        Math::min);
+                        new Range(
+                                Long.parseLong(parts.group(3)),
+                                parts.group(4) == null ? Long.MAX_VALUE : Long.parseLong(parts.group(4))),
+                        (one, two) -> new Range(Math.min(one.from(), two.from()), Math.max(one.end(), two.end())));
             }
         }
         return offsets;

@@ -49,7 +49,7 @@ final class Footprint {
             new Entry(
                     "DescribeConfigs for `" + MarkerQuery.RESOURCE + "`",
                     Feature.CORE,
-                    "Reports whether only transaction markers follow an offset. Requires DESCRIBE on the cluster.",
+                    "Reports whether a range of offsets holds only transaction markers. Requires DESCRIBE on the cluster.",
                     "Reads topics that a failback would make mirror topics.",
                     "A failback counts the markers as writes."),
             new Entry(

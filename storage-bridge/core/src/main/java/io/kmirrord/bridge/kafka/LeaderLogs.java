@@ -62,21 +62,23 @@ record LeaderLogs(BrokerNode node, ReplicaManager replicas) {
     /** Returns the configs of the response to a {@link MarkerQuery}. */
     Map<String, String> onlyMarkers(List<String> keys) {
         Map<String, String> found = new HashMap<>();
-        MarkerQuery.parse(keys).forEach((partition, offset) -> {
+        MarkerQuery.parse(keys).forEach((partition, range) -> {
             TopicPartition name = new TopicPartition(partition.topic(), partition.index());
             Option<UnifiedLog> log = led(name);
             if (log.isDefined()) {
-                found.put(name.toString(), Boolean.toString(hasOnlyMarkers(name, log.get(), offset)));
+                found.put(name.toString(), Boolean.toString(hasOnlyMarkers(name, log.get(), range)));
             }
         });
         return found;
     }
 
-    private boolean hasOnlyMarkers(TopicPartition name, UnifiedLog log, long from) {
+    private boolean hasOnlyMarkers(TopicPartition name, UnifiedLog log, MarkerQuery.Range range) {
         try {
-            return from >= localStart(log)
+            return range.from() >= localStart(log)
                     && MarkerQuery.hasOnlyMarkers(
-                            offset -> node.line().partition().read(log, offset, READ_BYTES), from, log.logEndOffset());
+                            offset -> node.line().partition().read(log, offset, READ_BYTES),
+                            range.from(),
+                            Math.min(range.end(), log.logEndOffset()));
         } catch (IOException | RuntimeException e) {
             // Retention or a truncation can remove the offsets meanwhile.
             LOG.warn("cannot search {} for transaction markers: {}", name, e.toString());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
 import io.kmirrord.daemon.coordinator.sync.ReportWriter;
 import io.kmirrord.daemon.coordinator.sync.Rounds;
@@ -71,6 +72,7 @@ public final class GroupSync implements AutoCloseable {
      *
      * @param source supplies the mirror's current source; may block
      * @param topicIds requests topic ids from the destination; nonexistent topics are omitted
+     * @param onlyMarkers requests whether ranges of the destination's logs hold only transaction markers
      * @param configs of the destination's topics
      * @param commits closed when this ends
      */
@@ -79,6 +81,7 @@ public final class GroupSync implements AutoCloseable {
             Supplier<? extends ClusterGroups> source,
             ClusterGroups destination,
             Function<Set<String>, Map<String, UUID>> topicIds,
+            Function<Map<TopicPartition, MarkerQuery.Range>, Map<TopicPartition, Boolean>> onlyMarkers,
             ClusterConfigs configs,
             GroupCommits commits,
             GroupType type) {

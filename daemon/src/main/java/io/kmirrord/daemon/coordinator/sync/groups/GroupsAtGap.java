@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.coordinator.sync.PresentStates;
 import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.settings.GroupSettings;
@@ -11,11 +12,13 @@ import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.StopOffsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +33,23 @@ import org.slf4j.LoggerFactory;
 final class GroupsAtGap {
     private static final Logger LOG = LoggerFactory.getLogger(GroupsAtGap.class);
 
+    /** A group that is further from a gap has records left, unless this many transactions have ended in a row. */
+    private static final int MOST_MARKERS = 16;
+
     private final GroupSync.Parts parts;
+    /** Whether the offsets between a group and a gap are only transaction markers. Records before a gap never change. */
+    private final Map<Rest, Boolean> markers = new HashMap<>();
+
     private String lastProblem = "";
 
-    private record Gap(StopOffsets offsets, @Nullable UUID topicId) {}
+    private record Gap(StopOffsets offsets, @Nullable UUID topicId, long generation) {}
+
+    /** The offsets of a partition from that of a group to a gap. */
+    private record Rest(TopicPartition partition, long offset, Gap gap) {
+        long length() {
+            return gap.offsets().from() - offset;
+        }
+    }
 
     GroupsAtGap(GroupSync.Parts parts) {
         this.parts = parts;
@@ -46,6 +62,7 @@ final class GroupsAtGap {
                 || settings == null
                 || facts.partitions().values().stream()
                         .noneMatch(state -> state.state() == StateName.STOPPED && isGap(StopOffsets.of(state)))) {
+            markers.clear();
             return;
         }
         String problem;
@@ -87,11 +104,15 @@ final class GroupsAtGap {
         Map<TopicPartition, Gap> gaps =
                 parts.state().read(view -> gaps(view, parts.state().mirror()));
         GroupOffsets present = parts.destination().offsets(groups);
-        Set<TopicPartition> wanted = present.offsets().values().stream()
+        List<Rest> rests = present.offsets().values().stream()
                 .flatMap(offsets -> offsets.entrySet().stream())
-                .filter(one -> isBefore(gaps.get(one.getKey()), one.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                .flatMap(one -> Stream.ofNullable(gaps.get(one.getKey()))
+                        .map(gap -> new Rest(one.getKey(), one.getValue().offset(), gap)))
+                .distinct()
+                .toList();
+        findMarkers(rests);
+        Set<TopicPartition> wanted =
+                rests.stream().filter(this::hasNoRecord).map(Rest::partition).collect(Collectors.toSet());
         if (wanted.isEmpty()) {
             return moves;
         }
@@ -103,7 +124,7 @@ final class GroupsAtGap {
                     Gap gap = gaps.get(partition);
                     LogRange range = ranges.get(partition);
                     if (gap != null
-                            && isBefore(gap, offset)
+                            && hasNoRecord(new Rest(partition, offset.offset(), gap))
                             && Objects.equals(gap.topicId(), ids.get(partition.topic()))
                             && range != null
                             && range.end() >= gap.offsets().firstWritable()) {
@@ -118,8 +139,29 @@ final class GroupsAtGap {
         return moves;
     }
 
-    private static boolean isBefore(@Nullable Gap gap, CommittedOffset offset) {
-        return gap != null && gap.offsets().moves(offset.offset(), gap.offsets().firstWritable());
+    /** In a transactional topic, the offset after a group's last message is that of a marker. A query has one range for each partition. */
+    private void findMarkers(List<Rest> rests) {
+        rests.stream()
+                .filter(rest -> rest.length() > 0 && rest.length() <= MOST_MARKERS && !markers.containsKey(rest))
+                .collect(Collectors.groupingBy(Rest::length))
+                .values()
+                .forEach(alike -> {
+                    Map<TopicPartition, Boolean> found = parts.onlyMarkers()
+                            .apply(alike.stream()
+                                    .collect(Collectors.toMap(
+                                            Rest::partition,
+                                            rest -> new MarkerQuery.Range(
+                                                    rest.offset(),
+                                                    rest.gap().offsets().from()))));
+                    alike.stream()
+                            .filter(rest -> found.containsKey(rest.partition()))
+                            .forEach(rest -> markers.put(rest, found.get(rest.partition())));
+                });
+    }
+
+    private boolean hasNoRecord(Rest rest) {
+        StopOffsets stop = rest.gap().offsets();
+        return stop.moves(rest.offset(), stop.firstWritable()) || markers.getOrDefault(rest, false);
     }
 
     private static boolean isGap(StopOffsets stop) {
@@ -138,7 +180,7 @@ final class GroupsAtGap {
         PresentStates.recorded(view, mirror, stopped).forEach((partition, state) -> {
             DesiredTopic topic = stopped.get(partition.topic());
             if (topic != null && state.state() == StateName.STOPPED && isGap(StopOffsets.of(state))) {
-                gaps.put(partition, new Gap(StopOffsets.of(state), topic.topicId()));
+                gaps.put(partition, new Gap(StopOffsets.of(state), topic.topicId(), topic.generation()));
             }
         });
         return gaps;

@@ -52,6 +52,18 @@ final class GroupsAtGapTest {
     }
 
     @Test
+    void aGroupThatHasOnlyTransactionMarkersLeftMovesToo() {
+        site.markersFrom = 98;
+        site.here.commit("sarama", A0, at(98, 3));
+        site.here.commit("behind", A0, at(97, 3));
+        sync.rounds().now();
+        assertThat(site.here.committed("sarama", A0)).isEqualTo(at(AFTER, -1));
+        assertThat(site.here.committed("behind", A0)).isEqualTo(at(97, 3));
+        sync.rounds().now();
+        assertThat(site.markerQueries).as("one for each offset").isEqualTo(2);
+    }
+
+    @Test
     void metadataThatCanDescribeNewRecordsIsDropped() {
         site.here.log(A0, 0, AFTER + 10);
         sync.rounds().now();

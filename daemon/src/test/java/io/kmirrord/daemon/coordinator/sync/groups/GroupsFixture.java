@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.groups;
 
+import io.kmirrord.bridge.wire.MarkerQuery;
 import io.kmirrord.daemon.coordinator.sync.MirrorState;
 import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.daemon.fake.FakeConfigs;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -44,6 +46,11 @@ final class GroupsFixture {
     final FakeGroups here = new FakeGroups();
     /** The ids of the destination's topics. */
     final Map<String, UUID> ids = new HashMap<>(Map.of("a", A));
+
+    /** Every log has only transaction markers from this offset on. */
+    long markersFrom = Long.MAX_VALUE;
+
+    int markerQueries;
 
     final AtomicLong nowMs = new AtomicLong(1_000);
     final AtomicReference<Object> holder = new AtomicReference<>();
@@ -124,9 +131,17 @@ final class GroupsFixture {
                 () -> source,
                 here,
                 names -> ids,
+                this::onlyMarkers,
                 new FakeConfigs(),
                 holder,
                 type));
+    }
+
+    private Map<TopicPartition, Boolean> onlyMarkers(Map<TopicPartition, MarkerQuery.Range> ranges) {
+        markerQueries++;
+        return ranges.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().from() >= markersFrom));
     }
 
     FakeCommits commits() {

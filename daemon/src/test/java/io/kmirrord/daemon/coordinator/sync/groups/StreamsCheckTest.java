@@ -89,6 +89,7 @@ class StreamsCheckTest {
                 new PrefixedAdmin(admin, names)::groups,
                 site.here,
                 topics -> site.ids,
+                _ -> Map.of(),
                 new FakeConfigs(),
                 site.commits(),
                 GroupType.CONSUMER));
