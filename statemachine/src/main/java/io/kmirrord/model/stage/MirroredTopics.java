@@ -10,6 +10,7 @@ import io.kmirrord.model.view.RejectedOperation;
 import io.kmirrord.model.view.StateView;
 import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.model.view.StoredVerb;
+import io.kmirrord.model.view.Takeover;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.Recorded;
@@ -35,8 +36,11 @@ public final class MirroredTopics {
 
     private record Failover(Operation operation, Set<String> topics) {
         boolean includes(DesiredTopic topic) {
-            return operation.atMs() >= topic.generation()
-                    && (topics.contains(topic.topic()) || operation.omittedTopics() > 0);
+            return operation.atMs() >= topic.generation() && names(topic);
+        }
+
+        boolean names(DesiredTopic topic) {
+            return topics.contains(topic.topic()) || operation.omittedTopics() > 0;
         }
     }
 
@@ -130,11 +134,18 @@ public final class MirroredTopics {
                     CleanerConfigs.of(view, topic),
                     states(topic));
         }
-        Optional<Operation> stop = stop(topic);
+        // The operator's clock can be behind the generation. Every other command that stops a topic withdraws its
+        // takeover.
+        boolean takenOver = Takeover.of(view, topic).isPresent();
+        Optional<Operation> stop = stop(topic)
+                .or(() -> failovers.reversed().stream()
+                        .filter(failover -> takenOver && failover.names(topic))
+                        .map(Failover::operation)
+                        .findFirst());
         return new MirroredTopic(
                 definition,
                 topic,
-                stop.flatMap(MirroredTopics::ending).orElse(Ending.STOP),
+                stop.flatMap(MirroredTopics::ending).orElse(takenOver ? Ending.FAILOVER : Ending.STOP),
                 Math.max(topic.atMs(), stop.map(Operation::atMs).orElse(0L)),
                 stop.filter(Operation::tracksStandby).isPresent(),
                 CleanerConfigs.of(view, topic),
