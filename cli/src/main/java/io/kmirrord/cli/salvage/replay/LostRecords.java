@@ -21,6 +21,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Decides which records of a salvage to replay. A transaction's outcome follows its records, so this takes a pass of its own. Not thread-safe. */
 final class LostRecords {
+    /** Above every leader epoch. */
+    static final int ALL_EPOCHS = Integer.MAX_VALUE;
+
     /** The lost records of one transaction, or all records to replay. */
     private static final class Span {
         long first = Long.MAX_VALUE;
@@ -46,7 +49,7 @@ final class LostRecords {
     private final SelectedSalvage selected;
     private final LostRange range;
     /** The batches from this offset on are ignored. */
-    private final long end;
+    private long end;
 
     private final AbortedAtStop stop;
     /** The end offsets of the runs of excluded batches in the range, by their first offset. */
@@ -80,27 +83,33 @@ final class LostRecords {
     static LostRecords below(
             SelectedSalvage selected, LostRange range, long end, AbortedAtStop stop, Consumer<String> progress)
             throws IOException {
-        return new LostRecords(selected, range, end, stop).read(_ -> false, progress);
+        return new LostRecords(selected, range, end, stop).read(ALL_EPOCHS, _ -> false, progress);
     }
 
     /**
      * Reads and verifies the whole file.
      *
+     * @param endEpoch the range ends at the first batch with this leader epoch or a later one
      * @param present whether a batch of the range is not lost after all; called in log order
      */
     static LostRecords of(
             SelectedSalvage selected,
             LostRange range,
+            int endEpoch,
             Predicate<RecordBatch> present,
             AbortedAtStop stop,
             Consumer<String> progress)
             throws IOException {
-        return new LostRecords(selected, range, Long.MAX_VALUE, stop).read(present, progress);
+        return new LostRecords(selected, range, Long.MAX_VALUE, stop).read(endEpoch, present, progress);
     }
 
-    private LostRecords read(Predicate<RecordBatch> present, Consumer<String> progress) throws IOException {
+    private LostRecords read(int endEpoch, Predicate<RecordBatch> present, Consumer<String> progress)
+            throws IOException {
         new SalvageFile(selected.salvage(), progress).read(0, (batch, position) -> {
             exclude(batch, range.contains(batch.lastOffset(), batch.partitionLeaderEpoch()) && present.test(batch));
+            if (batch.partitionLeaderEpoch() >= endEpoch) {
+                end = Math.min(end, batch.baseOffset());
+            }
             if (batch.baseOffset() < end) {
                 add(batch, position);
             }

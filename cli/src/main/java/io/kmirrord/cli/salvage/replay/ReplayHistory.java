@@ -114,6 +114,19 @@ record ReplayHistory(
         return Math.clamp(offsets, 0, Math.max(0, salvage.records()));
     }
 
+    /**
+     * Returns the leader epoch at which the test records start, if the end of a drill salvaged them together with mirrored records that
+     * the source had lost; otherwise {@link LostRecords#ALL_EPOCHS}.
+     */
+    int testEpoch(RecordValue.Salvage salvage) {
+        SalvageOrigin origin = salvage.origin();
+        // A daemon records a whole log that has such records as the salvage of a start.
+        boolean mixed = salvage.reason() == SalvageReason.FULL_COPY
+                ? origin.command().equals(SalvageOrigin.START) && drillEnds.contains(salvage.generation())
+                : origin.command().equals(SalvageOrigin.END_DRILL) && salvage.fromOffset() < origin.lmo();
+        return mixed && origin.stopEpoch() > 0 ? origin.stopEpoch() : LostRecords.ALL_EPOCHS;
+    }
+
     /** Returns whether it is a whole log with neither a command nor an LMO, as from 0.7.0 or earlier. */
     boolean isUnexplained(RecordValue.Salvage salvage) {
         return salvage.reason() == SalvageReason.FULL_COPY

@@ -117,6 +117,7 @@ final class SalvageReplay {
         LostRecords lost = LostRecords.of(
                 selected,
                 range,
+                run.fromOffset().isPresent() ? LostRecords.ALL_EPOCHS : selected.testEpoch(),
                 batch -> last.filter(line -> line.range().contains(batch.lastOffset(), batch.partitionLeaderEpoch()))
                         .map(line -> LostRecords.isIn(line.present(), batch.baseOffset()))
                         .orElseGet(() -> activeLog(active).has(batch)),

@@ -58,12 +58,18 @@ record SalvageSelection(String clusterId, ReplayHistory history, ClusterRoles pe
                                 && salvage.fromOffset() < other.salvage().endOffset())
                         .map(SelectedSalvage::id)
                         .toList(),
-                ReplayHistory.isOfStart(salvage) && !salvage.origin().isFailback() && !history.isOfFailback(salvage));
+                ReplayHistory.isOfStart(salvage) && !salvage.origin().isFailback() && !history.isOfFailback(salvage),
+                history.testEpoch(salvage));
     }
 
     SelectedSalvage named(String id, RecordValue.Salvage salvage) {
         return new SelectedSalvage(
-                id, salvage, history.drillRewinds().contains(id) ? Optional.empty() : range(salvage), List.of(), false);
+                id,
+                salvage,
+                history.drillRewinds().contains(id) ? Optional.empty() : range(salvage),
+                List.of(),
+                false,
+                history.testEpoch(salvage));
     }
 
     private boolean isOfLastFailback(RecordValue.Salvage salvage) {

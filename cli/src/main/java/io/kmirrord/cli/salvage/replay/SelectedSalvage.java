@@ -12,6 +12,12 @@ import java.util.Optional;
  * @param earlier ids of the same command's earlier salvages with some of its offsets; they are replayed first, because runs on two hosts
  *     would otherwise both deliver those records
  * @param inferred neither the operator, the manifest nor the history says that it is to be replayed; only the position of a stop does
+ * @param testEpoch see {@link ReplayHistory#testEpoch}
  */
 record SelectedSalvage(
-        String id, RecordValue.Salvage salvage, Optional<LostRange> range, List<String> earlier, boolean inferred) {}
+        String id,
+        RecordValue.Salvage salvage,
+        Optional<LostRange> range,
+        List<String> earlier,
+        boolean inferred,
+        int testEpoch) {}

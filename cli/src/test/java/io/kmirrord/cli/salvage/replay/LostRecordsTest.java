@@ -96,8 +96,9 @@ final class LostRecordsTest {
                 .limit(2)
                 .toList());
         return LostRecords.of(
-                new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false),
+                new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false, LostRecords.ALL_EPOCHS),
                 LostRange.of(lmo, new Position("west", 0, lmo, STOP, 0)),
+                LostRecords.ALL_EPOCHS,
                 log::has,
                 stop,
                 line -> {});
@@ -337,8 +338,8 @@ final class LostRecordsTest {
     }
 
     private List<String> otherParts(RecordValue.Salvage salvage, IncompleteTransaction incomplete) throws IOException {
-        SelectedSalvage selected =
-                new SelectedSalvage("id", salvage, Optional.of(LostRange.startingAt(0)), List.of(), false);
+        SelectedSalvage selected = new SelectedSalvage(
+                "id", salvage, Optional.of(LostRange.startingAt(0)), List.of(), false, LostRecords.ALL_EPOCHS);
         return new TransactionParts(selected, List.of(incomplete), List.of())
                 .read(line -> {}).stream()
                         .map(one -> one.kind() + " " + one.firstOffset() + "-" + one.lastOffset())
@@ -372,5 +373,20 @@ final class LostRecordsTest {
         IncompleteTransaction torn = read(salvage, 1, NONE_OPEN).incomplete().get(0);
         assertThat(IncompleteTransaction.parse(torn.detail())).contains(new IncompleteTransaction(1, 0, true));
         assertThat(otherParts(salvage, torn)).containsExactly("OTHER_PART 0-2");
+    }
+
+    @Test
+    void theTestRecordsOfADrillAreLeftOutUnlessEveryEpochIsChosen() throws IOException {
+        plain();
+        plain();
+        epoch = STOP;
+        plain();
+        SelectedSalvage selected = new SelectedSalvage("id", saved(), Optional.empty(), List.of(), false, STOP);
+        LostRange range = LostRange.startingAt(0);
+
+        requireResult(LostRecords.of(selected, range, STOP, _ -> false, NONE_OPEN, _ -> {}), List.of(0L, 1L));
+        requireResult(
+                LostRecords.of(selected, range, LostRecords.ALL_EPOCHS, _ -> false, NONE_OPEN, _ -> {}),
+                List.of(0L, 1L, 2L));
     }
 }

@@ -189,4 +189,22 @@ final class SalvageSelectionTest {
         assertThat(selection(LATER_DRILL).named("id", whole).range())
                 .contains(new LostRange(50, 2 * BLOCK, Integer.MAX_VALUE));
     }
+
+    @Test
+    void onlyADrillsSalvageThatAlsoHasMirroredRecordsEndsAtTheTestRecords() {
+        SalvageSelection selection = new SalvageSelection(
+                "west", new ReplayHistory(Map.of(), Set.of(200L), Set.of(), Map.of(), Set.of()), ClusterRoles.NONE);
+        SalvageOrigin drill = new SalvageOrigin(SalvageOrigin.END_DRILL, 50, 3, BLOCK);
+        SalvageOrigin start = drill.of(SalvageOrigin.START);
+
+        assertThat(List.of(
+                        salvage(200, BLOCK, SalvageReason.PREPARING, 40, drill),
+                        salvage(200, BLOCK, SalvageReason.FULL_COPY, 0, start)))
+                .allMatch(one -> selection.named("id", one).testEpoch() == BLOCK);
+        assertThat(List.of(
+                        salvage(200, BLOCK, SalvageReason.PREPARING, 50, drill),
+                        salvage(300, BLOCK, SalvageReason.PREPARING, 40, start),
+                        salvage(300, BLOCK, SalvageReason.FULL_COPY, 0, start)))
+                .allMatch(one -> selection.named("id", one).testEpoch() == LostRecords.ALL_EPOCHS);
+    }
 }

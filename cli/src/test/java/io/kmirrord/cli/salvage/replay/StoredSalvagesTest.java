@@ -30,8 +30,9 @@ final class StoredSalvagesTest {
                         "\"path\":\"" + log.toAbsolutePath().normalize() + "\"");
         RecordValue.Salvage salvage = SalvageManifest.parse(manifest).value();
         LostRecords lost = LostRecords.of(
-                new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false),
+                new SelectedSalvage("id", salvage, Optional.empty(), List.of(), false, LostRecords.ALL_EPOCHS),
                 new LostRange(40, 0, EpochBlocks.BLOCK),
+                LostRecords.ALL_EPOCHS,
                 _ -> false,
                 new AbortedAtStop(Map.of(), true),
                 line -> {});
