@@ -119,6 +119,13 @@ public record Recorded(
         return from < memory.cuts().stoppedEnd() ? from : -1;
     }
 
+    /** Returns how many offsets of a log, from one offset to the log's end, are in this stop's gap; 0 if the log has lost the mark. */
+    public long unusedBetween(long from, long end) {
+        return state == StateName.STOPPED && mark < end
+                ? Math.clamp(mark - from, 0, Math.max(0, memory.offsetGaps().own()))
+                : 0;
+    }
+
     /** Returns whether the stop omitted the mark (decision 0015). */
     public boolean isUnmarked() {
         return position != null && mark >= 0 && mark < position.lmo();

@@ -40,7 +40,7 @@ record LocalRecords(
         takenOver = Set.copyOf(takenOver);
         cuts = Map.copyOf(cuts);
         tails = tails.stream()
-                .sorted(Comparator.comparingLong(Tail::written).reversed())
+                .sorted(Comparator.comparingLong(Tail::records).reversed())
                 .toList();
     }
 
@@ -49,8 +49,9 @@ record LocalRecords(
      *
      * @param from first offset that the source does not have
      * @param log statistics of the whole log
+     * @param unused its remaining offsets that are in the gap of the partition's own stop, such as that of a cancelled failback
      */
-    record Tail(TopicPartition partition, long from, long end, DestinationAccess.LogFigures log) {
+    record Tail(TopicPartition partition, long from, long end, DestinationAccess.LogFigures log, long unused) {
 
         /** Returns the number of offsets that were written. It never decreases, even if retention has deleted some of them. */
         long written() {
@@ -59,13 +60,14 @@ record LocalRecords(
 
         /** Returns the number of records that remain, including transaction markers. */
         long records() {
-            return end - Math.max(from, log.start());
+            return end - Math.max(from, log.start()) - unused;
         }
 
         private String text() {
             String bytes = log.bytes() < 0
                     ? ""
-                    : ", about " + Math.round((double) log.bytes() * records() / (end - log.start())) + " bytes";
+                    : ", about " + Math.round((double) log.bytes() * records() / (end - log.start() - unused))
+                            + " bytes";
             String newest = log.newestAt() < from ? "" : ", newest " + Instant.ofEpochMilli(log.newestMs());
             return Plural.of(records(), "record") + bytes + newest;
         }
@@ -143,9 +145,12 @@ record LocalRecords(
         if (tails.isEmpty()) {
             return unknown == 0 ? "no records written on the destination would be truncated" : uncounted;
         }
+        long unused = tails.stream().mapToLong(Tail::unused).sum();
         return Plural.of(tails.stream().mapToLong(Tail::records).sum(), "record") + " in "
                 + Plural.of(tails.size(), "partition")
                 + " written on the destination and missing on the source would be salvaged and then truncated by"
-                + " this start" + (unknown == 0 ? "" : "; " + uncounted);
+                + " this start"
+                + (unused == 0 ? "" : " (the number to confirm also counts " + unused + " unused offsets)")
+                + (unknown == 0 ? "" : "; " + uncounted);
     }
 }

@@ -312,9 +312,11 @@ final class LocalSurvey {
                 uncounted.put(partition, whyUncounted(position));
             } else {
                 ends.put(partition, end);
-                long from = LocalRecords.from(known.stops().get(partition), position);
+                Recorded stop = known.stops().get(partition);
+                long from = LocalRecords.from(stop, position);
                 if (log != null && end > Math.max(from, log.start())) {
-                    tails.add(new LocalRecords.Tail(partition, from, end, log));
+                    long unused = stop == null ? 0 : stop.unusedBetween(Math.max(from, log.start()), end);
+                    tails.add(new LocalRecords.Tail(partition, from, end, log, unused));
                 }
             }
         }

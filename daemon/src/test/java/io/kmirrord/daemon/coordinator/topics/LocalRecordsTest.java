@@ -356,12 +356,16 @@ final class LocalRecordsTest {
     }
 
     private static Recorded stopped(long mark) {
+        return stopped(mark, Memory.beginning(null));
+    }
+
+    private static Recorded stopped(long mark, Memory memory) {
         return new Recorded(
                 new EffectId(4, E, 9),
                 StateName.STOPPED,
                 "",
                 StateName.STOPPED,
-                Memory.beginning(null),
+                memory,
                 -1,
                 new Position("source", 5, mark, E, 0),
                 E,
@@ -399,5 +403,20 @@ final class LocalRecordsTest {
         SourcePosition earlier = new SourcePosition.Known(-1, 100, 0);
         assertThat(LocalRecords.from(stopped(100), earlier)).isEqualTo(101);
         assertThat(LocalRecords.isTakenOver(stopped(100), earlier)).isTrue();
+    }
+
+    @Test
+    void theGapOfACancelledFailbackIsConfirmedButNotCountedAsRecords() {
+        Recorded cancelled =
+                stopped(1_000_300, Memory.beginning(null).withOffsetGaps(new OffsetGaps(List.of(), 1_000_000)));
+        site.topic.put(
+                new RecordKey.MirrorPartitionState("m", A, 0, 4, E),
+                new RecordValue.MirrorPartitionState("a", cancelled));
+        site.source.position(new SourcePosition.Known(5, 300, 0, 0, E, 0, OffsetGaps.NONE, null, false));
+        site.destination.write("a", 0, 1_000_308);
+
+        assertThat(ask("s1", start(8)).message())
+                .startsWith("8 records in 1 partition")
+                .contains("also counts 1000000 unused offsets", "--confirm-loss 1000008");
     }
 }
