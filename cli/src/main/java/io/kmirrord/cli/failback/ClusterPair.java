@@ -3,6 +3,7 @@ package io.kmirrord.cli.failback;
 
 import io.kmirrord.bridge.truncation.Obstacle;
 import io.kmirrord.bridge.truncation.TruncationForecast;
+import io.kmirrord.cli.base.cluster.LogOffsets;
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
@@ -148,12 +149,15 @@ public final class ClusterPair implements AutoCloseable {
         Direction direction = Direction.of(sides.here(), sides.peer(), call.mirror(), patterns);
         Side active = direction.active();
         Side returned = direction.returned();
+        Map<TopicPartition, LogOffsets> logs =
+                of(returned).look(lookup -> lookup.offsets(Divergence.partitions(direction, returned)));
+        direction.requireLastTakeover(call.mirror(), logs);
         Divergence divergence = Divergence.of(
                 direction,
                 of(active)
                         .look(lookup -> lookup.ends(
                                 Divergence.partitions(direction, active).keySet())),
-                of(returned).look(lookup -> lookup.offsets(Divergence.partitions(direction, returned))));
+                logs);
         ReverseMirror reverse = ReverseMirror.of(direction, source.orElse(active.name()), CliError.NO_FAILBACK);
         Optional<Set<String>> liveGroups = direction.topics().isEmpty()
                 ? Optional.of(Set.of())

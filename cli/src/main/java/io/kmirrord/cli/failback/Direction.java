@@ -2,6 +2,7 @@
 package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.cli.base.cluster.LogOffsets;
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster that most recently took over the selected topics, and the cluster that will mirror them from it. Immutable. */
@@ -259,6 +261,35 @@ public final class Direction {
                             + " other topics with --topics",
                     mirror,
                     "these topics have not finished stopping on " + active.name() + ": " + Texts.some(stopping));
+        }
+    }
+
+    /**
+     * A deleted reverse mirror leaves no record that the returned cluster took the topics back, but its leader epochs show it.
+     *
+     * @param logs of the returned cluster
+     * @throws CliException NO_FAILBACK
+     */
+    void requireLastTakeover(String mirror, Map<TopicPartition, LogOffsets> logs) {
+        Map<String, MirrorTopic> onReturned = returned.topicsFrom(active);
+        List<MirrorTopic> superseded = pending.stream()
+                .filter(topic -> topic.reverseIn(onReturned) == null)
+                .filter(topic -> returned.partitionsOf(topic).stream()
+                        .anyMatch(partition -> logs.containsKey(partition)
+                                && topic.isSuperseded(
+                                        partition.partition(),
+                                        logs.get(partition).leaderEpoch(),
+                                        returned.directions()
+                                                .get(topic.desired().topicId()))))
+                .toList();
+        if (!superseded.isEmpty()) {
+            throw CliError.NO_FAILBACK.withRemedy(
+                    "check which cluster the applications use, and make the other one its mirror as in \"Without the"
+                            + " failback command\" in docs/runbooks/failback.md; or select the other topics with --topics",
+                    mirror,
+                    returned.name() + " may be the active cluster of " + Texts.some(sourceNames(superseded))
+                            + ": its leader epochs show that it was opened after the stop on " + active.name()
+                            + ", and it has no mirror of them from " + active.name());
         }
     }
 

@@ -8,6 +8,9 @@ import io.kmirrord.cli.base.cluster.LogOffsets;
 import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.plan.Texts;
+import io.kmirrord.model.stage.MirroredTopic;
+import io.kmirrord.statemachine.Recorded;
+import io.kmirrord.statemachine.decision.EpochBlocks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,6 +23,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that only the returned cluster has, and the evidence of which cluster the applications use. A drill and a
@@ -36,8 +40,22 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
      *
      * @param from the first offset that was not replicated
      * @param wasEmpty whether the mirror partition was empty at the failover
+     * @param stop the partition's own last stop, such as that of a cancelled failback; null if there is none
      */
-    record Tail(TopicPartition partition, long from, boolean wasEmpty, long contactMs, LogOffsets log) {
+    record Tail(
+            TopicPartition partition,
+            long from,
+            boolean wasEmpty,
+            long contactMs,
+            LogOffsets log,
+            @Nullable Recorded stop) {
+        /** After a later stop, whose mirror has been deleted, records can occupy the gap. */
+        private long records() {
+            long unused = stop == null || EpochBlocks.hasStopBetween(stop.stopEpoch(), log.leaderEpoch())
+                    ? 0
+                    : stop.unusedBetween(first(), log.end());
+            return log.end() - first() - unused;
+        }
 
         private Obstacle obstacle(Obstacle checked) {
             if (first() > log.start()) {
@@ -85,13 +103,15 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
         List<Tail> tails = new ArrayList<>();
         Map<String, MirrorTopic> reverse = returned.topicsFrom(direction.active());
         for (MirrorTopic topic : direction.pending()) {
+            MirroredTopic own = returned.directions().get(topic.desired().topicId());
             for (TopicPartition partition : returned.partitionsOf(topic)) {
                 Tail tail = new Tail(
                         partition,
                         topic.divergesAt(partition.partition(), topic.reverseIn(reverse)),
                         topic.wasEmpty(partition.partition()),
                         topic.contactMs(partition.partition()),
-                        Objects.requireNonNull(onReturned.get(partition)));
+                        Objects.requireNonNull(onReturned.get(partition)),
+                        own == null ? null : own.states().get(partition.partition()));
                 if (tail.log().end() > tail.first()) {
                     tails.add(tail);
                 }
@@ -162,12 +182,12 @@ public record Divergence(List<Tail> tails, Set<String> unused) {
                 .toList();
     }
 
-    /** Returns the number of records that a failback truncates; it counts offsets, so it includes transaction markers. */
+    /** Returns the number of records that a failback truncates; it counts used offsets, so it includes transaction markers. */
     long records() {
-        return tails.stream().mapToLong(tail -> tail.log().end() - tail.first()).sum();
+        return tails.stream().mapToLong(Tail::records).sum();
     }
 
-    /** Returns the number of truncated records as the daemons count it, including those that retention has deleted. */
+    /** Returns the number of truncated records as the daemons count it, in offsets: including an offset gap, and what retention has deleted. */
     public long written() {
         return tails.stream().mapToLong(tail -> tail.log().end() - tail.from()).sum();
     }

@@ -3,11 +3,13 @@ package io.kmirrord.cli.failback;
 
 import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.model.settings.Names;
+import io.kmirrord.model.stage.MirroredTopic;
 import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.decision.EpochBlocks;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,25 @@ public record MirrorTopic(MirrorSnapshot mirror, DesiredTopic desired) {
      */
     boolean isUnseenBy(@Nullable MirrorTopic reverse) {
         return states().keySet().stream().noneMatch(partition -> isSeenBy(reverse, partition));
+    }
+
+    /**
+     * Returns whether a leader epoch of the source shows that it was opened after this stop. The stop's block is above every epoch
+     * that the source had while it was mirrored. Elections can carry the source into that block, but only a stop takes it beyond.
+     *
+     * @param upstream the source's own mirror of the topic, as in a chain, whose stops count only if they have replicated this one
+     */
+    boolean isSuperseded(int partition, int leaderEpoch, @Nullable MirroredTopic upstream) {
+        Recorded stop = states().get(partition);
+        if (stop == null || stop.stopEpoch() < 0 || !EpochBlocks.hasStopBetween(stop.stopEpoch(), leaderEpoch)) {
+            return false;
+        }
+        Recorded other = upstream == null ? null : upstream.states().get(partition);
+        Position seen = other == null ? null : other.position();
+        return other == null
+                || seen == null
+                || EpochBlocks.hasStopBetween(other.stopEpoch(), leaderEpoch)
+                || stop.isReplicatedBy(seen.lme(), seen.lmo(), other.mirroredBelowEpoch());
     }
 
     private boolean isSeenBy(@Nullable MirrorTopic reverse, int partition) {

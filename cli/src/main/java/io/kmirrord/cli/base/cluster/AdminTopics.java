@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -203,15 +204,23 @@ final class AdminTopics implements TopicLookup {
     @Override
     public Map<TopicPartition, LogOffsets> offsets(Map<TopicPartition, Long> sinceMs) {
         // The end is read first, so that the search by time covers every record below it.
-        Map<TopicPartition, Long> ends = lookUp(sinceMs.keySet(), _ -> OffsetSpec.latest());
+        Map<TopicPartition, ListOffsetsResultInfo> ends = cluster.within(OFFSETS)
+                .listOffsets(sinceMs.keySet(), _ -> OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
+                .found();
         Map<TopicPartition, Long> starts = starts(sinceMs.keySet());
         Map<TopicPartition, LogOffsets> found = new HashMap<>();
         lookUp(sinceMs.keySet(), partition -> OffsetSpec.forTimestamp(sinceMs.getOrDefault(partition, 0L)))
                 .forEach((partition, first) -> {
                     Long start = starts.get(partition);
-                    Long end = ends.get(partition);
+                    ListOffsetsResultInfo end = ends.get(partition);
                     if (start != null && end != null) {
-                        found.put(partition, new LogOffsets(start, end, first));
+                        found.put(
+                                partition,
+                                new LogOffsets(
+                                        start,
+                                        end.offset(),
+                                        first,
+                                        end.leaderEpoch().orElse(-1)));
                     }
                 });
         return TimeoutMarkers.without(found, this::onlyMarkers);

@@ -35,8 +35,9 @@ final class TimeoutMarkers {
         }
         Map<TopicPartition, Boolean> onlyMarkers = query.apply(keys.keySet(), List.copyOf(keys.values()));
         Map<TopicPartition, LogOffsets> found = new HashMap<>(logs);
-        found.replaceAll((partition, log) ->
-                onlyMarkers.getOrDefault(partition, false) ? new LogOffsets(log.start(), log.end(), -1) : log);
+        found.replaceAll((partition, log) -> onlyMarkers.getOrDefault(partition, false)
+                ? new LogOffsets(log.start(), log.end(), -1, log.leaderEpoch())
+                : log);
         return found;
     }
 }
