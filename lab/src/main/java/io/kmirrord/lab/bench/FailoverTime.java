@@ -18,10 +18,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * Compares default failovers and planned moves with those of the {@link Baseline}. Stateless.
  *
- * <p>Method of {@code bench/run --only failover}: both builds mirror one source into three replicas, with only the first JIT compiler and
- * no class archive. Each round moves another topic of 24 partitions with a record in each, and the builds take turns. The source is dead
- * during the failovers. In the case {@code hung follower}, a follower of 1,600 partitions keeps its session, but its first write of a
- * leader epoch checkpoint never returns.
+ * <p>docs/development/benchmarks.md has the method. In the case {@code hung follower}, a follower of 1,600 partitions keeps its session,
+ * but its first write of a leader epoch checkpoint never returns.
  */
 final class FailoverTime implements Benchmark {
     static final String NAME = "failover";

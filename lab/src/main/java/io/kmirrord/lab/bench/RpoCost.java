@@ -10,7 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Measures what RPO limits cost the producers of a source, whose destination is distant and has three replicas. Stateless. */
+/**
+ * Measures what RPO limits cost the producers of a source, whose destination is distant and has three replicas. Stateless.
+ *
+ * <p>Method of {@code bench/run --only rpo}: a producer with default settings writes 100-byte records to one partition, whose mirror has
+ * a round trip of 20 ms. For throughput, it sends as fast as it can for 1 s, alternately with and without a limit. The stock follower
+ * is a second replica at the same distance. The budget is the latency without a limit, plus 1.5 round trips, plus the destination's
+ * replication.
+ */
 final class RpoCost implements Benchmark {
     private static final int ROUND_TRIP_MS = 20;
     private static final String FLOOD = "batches of 1 KB";
