@@ -28,6 +28,7 @@ public final class FenceStop {
     private final BridgeClient bridge;
     private final BridgeEffects local;
     private final ControllerEffects controller;
+    private final Turns turns = MarkEffects.turns(MarkEffects.PATIENCE);
 
     public FenceStop(BridgeClient bridge, ControllerCalls calls) {
         this.bridge = bridge;
@@ -77,11 +78,12 @@ public final class FenceStop {
         boolean untimed = endsWithoutTimestamp(partition, log);
         // A bridge of 0.7.0 reads the time of the stop from the mark's max timestamp, so only a log without timestamps
         // goes without it.
-        BridgeEffects marks = new BridgeEffects(bridge, () -> untimed, _ -> {});
+        BridgeEffects marks = new BridgeEffects(bridge, () -> untimed, turns::pass);
         local.abortOpen(partition, new Effect.AbortOpen(id)).join();
         // Never omitted: the settings and the daemons' versions are in the state topic.
         long gap = offsetGap.orElseGet(() -> isExempt(partition, log) ? 0 : OffsetGaps.UNKNOWN_RATE);
-        (gap > 0 ? marks.putGap(partition, id, gap) : marks.putMark(partition, id)).join();
+        turns.send(partition, () -> gap > 0 ? marks.putGap(partition, id, gap) : marks.putMark(partition, id))
+                .join();
         controller
                 .openPartition(partition, new Effect.OpenPartition(id, stopEpoch))
                 .join();

@@ -44,13 +44,17 @@ final class MarkEffects {
     private final Duration patience;
     private final RepeatedCauses causes = new RepeatedCauses();
 
-    /** A mark's turn lasts a tenth of the patience at most, so a partition that is stuck holds up no other for long. */
     MarkEffects(BridgeClient bridge, MarkPolicy policy, Duration patience) {
-        this.turns = new Turns(AT_ONCE, patience.dividedBy(10));
+        this.turns = turns(patience);
         this.bridge = bridge;
         this.local = new BridgeEffects(bridge, policy::isUpgraded, turns::pass);
         this.policy = policy;
         this.patience = patience;
+    }
+
+    /** A mark's turn lasts a tenth of the patience at most, so a partition that is stuck holds up no other for long. */
+    static Turns turns(Duration patience) {
+        return new Turns(AT_ONCE, patience.dividedBy(10));
     }
 
     CompletableFuture<Event> put(MirrorPartition partition, Effect.PutMark effect) {

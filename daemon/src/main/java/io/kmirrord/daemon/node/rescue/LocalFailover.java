@@ -23,7 +23,6 @@ import io.kmirrord.statetopic.kafka.LeaderQuery;
 import io.kmirrord.statetopic.kafka.Problems;
 import io.kmirrord.statetopic.kafka.RoutedClients;
 import io.kmirrord.statetopic.kafka.ScopedAdmin;
-import io.kmirrord.statetopic.kafka.Threads;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,8 +66,6 @@ public final class LocalFailover {
     private static final Duration BRIDGE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
-    /** As many as the bridge forwards to the controller concurrently. */
-    private static final int THREADS = 64;
 
     private static final int MOST_LISTED = 20;
     private static final int PARTITIONS_PER_REQUEST = 1_000;
@@ -214,9 +211,9 @@ public final class LocalFailover {
         return partitions.stream().anyMatch(partition -> reported.getOrDefault(partition, true));
     }
 
-    /** Works in rounds, so that a partition that cannot open keeps no other one fenced. */
+    /** Works in rounds, so that a partition that cannot open keeps no other one fenced. All wait together for a follower that hangs. */
     private FencedPartitions open(FencedPartitions first, Map<MirrorPartition, String> reasons) {
-        ExecutorService pool = Executors.newFixedThreadPool(THREADS, task -> Threads.daemon("kmirrord-failover", task));
+        ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
         FencedPartitions fenced = first;
         long progressNs = System.nanoTime();
         try {
