@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -265,6 +266,11 @@ final class Advice {
         }
         if (dryRun != null && !dryRun.hidden()) {
             return new Parsed(true, Optional.of(join(line, List.of("--dry-run"))));
+        }
+        // It changes no cluster, but needs a directory of its own.
+        if (verb.equals("salvage export") && line.contains("--to")) {
+            line.set(line.indexOf("--to") + 1, "target/it/export-" + UUID.randomUUID());
+            return new Parsed(false, Optional.of(line));
         }
         // These check the state on both clusters before their prompt, which a history never confirms.
         if (verb.startsWith("rpo ")) {

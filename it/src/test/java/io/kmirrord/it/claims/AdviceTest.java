@@ -154,6 +154,13 @@ final class AdviceTest {
     }
 
     @Test
+    void anExportIsRunWithADirectoryOfItsOwn() {
+        describe("run `mirrorctl salvage export west b-0/7-0-7 --to exported`");
+        assertThat(violations).isEmpty();
+        assertThat(ran).anyMatch(line -> line.startsWith("--cluster east salvage export west b-0/7-0-7 --to target/"));
+    }
+
+    @Test
     void placeholdersGetTheValuesOfTheHistory() {
         describe("""
                 west.b differs
