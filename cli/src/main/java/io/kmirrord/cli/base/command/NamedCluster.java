@@ -53,7 +53,8 @@ public record NamedCluster(
                     "the name is invalid");
         }
         if (Files.notExists(file)) {
-            throw CliError.UNKNOWN_CLUSTER.with(name, file, "the file does not exist");
+            CliException missing = CliError.UNKNOWN_CLUSTER.with(name, file, "the file does not exist");
+            throw missing.withRemedyAfter("correct the path in MIRRORCTL_CLUSTERS, or ");
         }
         Map<String, String> own = new HashMap<>();
         Set<String> names = new TreeSet<>();

@@ -26,8 +26,9 @@ final class FenceText {
 
     static String held(String topic, Hold hold) {
         return "topic '" + topic + "' is read-only in this cluster, because mirror '" + hold.mirror()
-                + "' is being switched over to cluster " + hold.destination()
-                + "; retry. See docs/applications/clients.md of kmirrord";
+                + (hold.isOfFailover() ? "' was failed over" : "' is being switched over") + " to cluster "
+                + hold.destination() + (hold.isOfFailover() ? "; write to that cluster" : "; retry")
+                + ". See docs/applications/clients.md of kmirrord";
     }
 
     static String swallowed(String topic, FenceEntry fence, Phase phase) {
