@@ -7,6 +7,7 @@ import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.operation.ChangeMode;
 import io.kmirrord.cli.base.operation.Invocation;
 import io.kmirrord.model.settings.Commands;
+import io.kmirrord.model.settings.ConfigSettings;
 import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.Desired;
@@ -66,8 +67,7 @@ record PendingMinInSync(Invocation call, Destination destination, Map<String, De
         boolean wanted = view.mirror(call.mirror())
                 .flatMap(definition -> MirrorSettings.usable(definition.config()))
                 .map(MirrorSettings::configs)
-                .filter(configs -> !configs.excludes().contains(KEY)
-                        && !configs.overrides().containsKey(KEY))
+                .filter(ConfigSettings::raisesMinInSync)
                 .isPresent();
         if (!wanted) {
             return Map.of();

@@ -194,7 +194,7 @@ final class FirstSwitchoverTest {
         west.brokers = Set.of(7);
         assertThat(run(ExitCode.REFUSED, "switchover west --yes --timeout 10ms"))
                 .containsSubsequence(
-                        "KM2031", "node 7", "permission", "docs/deploy/security.md", "what to do", "/readyz");
+                        "KM2031", "node 7", "permission", "docs/reference/permissions.md", "what to do", "/readyz");
     }
 
     @Test

@@ -126,4 +126,10 @@ public record ConfigSettings(
         }
         return keys;
     }
+
+    /** Returns whether an open topic gets its source's {@code min.insync.replicas}, which an exclusion or an override prevents. */
+    public boolean raisesMinInSync() {
+        String key = "min.insync.replicas";
+        return !excludes.contains(key) && !overrides.containsKey(key);
+    }
 }

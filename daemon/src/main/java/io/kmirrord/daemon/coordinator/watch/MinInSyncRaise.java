@@ -12,7 +12,6 @@ import io.kmirrord.daemon.coordinator.sync.configs.ConfigAnswer;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigChange;
 import io.kmirrord.daemon.coordinator.sync.configs.ConfigRefusal;
 import io.kmirrord.daemon.coordinator.sync.configs.MinInSyncRules;
-import io.kmirrord.model.settings.ConfigSettings;
 import io.kmirrord.model.settings.MirrorSettings;
 import io.kmirrord.model.view.ConfigOrigins;
 import io.kmirrord.model.view.MinInSync;
@@ -194,12 +193,9 @@ public record MinInSyncRaise(
     }
 
     private boolean isWanted(StateView view) {
-        ConfigSettings settings = view.mirror(state.mirror())
+        return view.mirror(state.mirror())
                 .flatMap(definition -> MirrorSettings.usable(definition.config()))
-                .map(MirrorSettings::configs)
-                .orElse(null);
-        return settings != null
-                && !settings.excludes().contains(MinInSyncRules.KEY)
-                && !settings.overrides().containsKey(MinInSyncRules.KEY);
+                .filter(settings -> settings.configs().raisesMinInSync())
+                .isPresent();
     }
 }

@@ -103,7 +103,7 @@ sealed interface Closure {
     private static boolean hasRestarted(PeerTopic peer, Hold hold) {
         Takeover takeover = peer.takeover();
         if (takeover != null && takeover.atMs() >= hold.attempt()) {
-            return takeover.atMs() > hold.attempt() || takeover.generation() < peer.generation();
+            return takeover.firstMs() > hold.attempt() || takeover.generation() < peer.generation();
         }
         return peer.generation() > hold.attempt();
     }

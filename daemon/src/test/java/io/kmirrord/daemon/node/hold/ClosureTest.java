@@ -177,6 +177,13 @@ final class ClosureTest {
                 new Case("the same with a slow clock", peer(101, CLOSE, false), null, HOLD, RELEASES),
                 new Case("the same with a new mirror", peer(600, null, false), null, HOLD, RELEASES),
                 new Case("and has failed over without closing", peer(600, again, true), null, HOLD, RELEASES),
+                new Case(
+                        "the failover was repeated, and the state restored",
+                        new PeerTopic(
+                                "east-id", "west", 100, new Takeover(100, Verdict.CLOSE, 0, 900, 500), true, true, 40),
+                        null,
+                        HOLD,
+                        KEEP),
                 new Case("east's state was restored from before", peer(100, null, false), null, HOLD, KEEP),
                 new Case(
                         "another standby runs",

@@ -84,7 +84,6 @@ public record AdminAcls(Supplier<Cluster> cluster) implements ClusterAcls {
 
     @Override
     public AclCaller caller() {
-
         Config config = cluster.get().config(ConfigResource.Type.TOPIC, AccessQuery.RESOURCE);
         if (config.get(AccessQuery.ALLOW_EVERYONE) == null) {
             throw Calls.failure(

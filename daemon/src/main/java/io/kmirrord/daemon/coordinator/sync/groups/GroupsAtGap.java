@@ -11,6 +11,8 @@ import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.StopOffsets;
+import io.kmirrord.statetopic.kafka.Deadline;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,9 @@ final class GroupsAtGap {
     /** A group that is further from a gap has records left, unless this many transactions have ended in a row. */
     private static final int MOST_MARKERS = 16;
 
+    /** After this time a round sends no further query, so that a frozen leader does not hold up the sync. */
+    private static final Duration QUERY_TIME = Duration.ofSeconds(2);
+
     private final GroupSync.Parts parts;
     /** Whether the offsets between a group and a gap are only transaction markers. Records before a gap never change. */
     private final Map<Rest, Boolean> markers = new HashMap<>();
@@ -48,6 +53,10 @@ final class GroupsAtGap {
     private record Rest(TopicPartition partition, long offset, Gap gap) {
         long length() {
             return gap.offsets().from() - offset;
+        }
+
+        MarkerQuery.Range range() {
+            return new MarkerQuery.Range(offset, gap.offsets().from());
         }
     }
 
@@ -84,19 +93,19 @@ final class GroupsAtGap {
 
     private Map<String, CommitRefusal> move(GroupScope scope) {
         Set<String> idle = StopRound.wanted(scope, parts.destination().list(scope));
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> moves = moves(idle);
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> moves = moves(idle, QUERY_TIME);
         if (moves.isEmpty()) {
             return new HashMap<>();
         }
         parts.commits().begin();
         // Decides again inside the transaction: a consumer may have committed, or the topic may have started again.
         return new HashMap<>(parts.commits().commitIf(moves, groups -> {
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> again = moves(groups);
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> again = moves(groups, Duration.ZERO);
             return groups.stream().allMatch(group -> Objects.equals(again.get(group), moves.get(group)));
         }));
     }
 
-    private Map<String, Map<TopicPartition, OffsetAndMetadata>> moves(Set<String> groups) {
+    private Map<String, Map<TopicPartition, OffsetAndMetadata>> moves(Set<String> groups, Duration queryTime) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> moves = new HashMap<>();
         if (groups.isEmpty()) {
             return moves;
@@ -110,7 +119,7 @@ final class GroupsAtGap {
                         .map(gap -> new Rest(one.getKey(), one.getValue().offset(), gap)))
                 .distinct()
                 .toList();
-        findMarkers(rests);
+        findMarkers(rests, Deadline.in(queryTime));
         Set<TopicPartition> wanted =
                 rests.stream().filter(this::hasNoRecord).map(Rest::partition).collect(Collectors.toSet());
         if (wanted.isEmpty()) {
@@ -140,23 +149,20 @@ final class GroupsAtGap {
     }
 
     /** In a transactional topic, the offset after a group's last message is that of a marker. A query has one range for each partition. */
-    private void findMarkers(List<Rest> rests) {
-        rests.stream()
+    private void findMarkers(List<Rest> rests, Deadline deadline) {
+        Map<Long, List<Rest>> unknown = rests.stream()
                 .filter(rest -> rest.length() > 0 && rest.length() <= MOST_MARKERS && !markers.containsKey(rest))
-                .collect(Collectors.groupingBy(Rest::length))
-                .values()
-                .forEach(alike -> {
-                    Map<TopicPartition, Boolean> found = parts.onlyMarkers()
-                            .apply(alike.stream()
-                                    .collect(Collectors.toMap(
-                                            Rest::partition,
-                                            rest -> new MarkerQuery.Range(
-                                                    rest.offset(),
-                                                    rest.gap().offsets().from()))));
-                    alike.stream()
-                            .filter(rest -> found.containsKey(rest.partition()))
-                            .forEach(rest -> markers.put(rest, found.get(rest.partition())));
-                });
+                .collect(Collectors.groupingBy(Rest::length));
+        for (List<Rest> alike : unknown.values()) {
+            if (deadline.passed()) {
+                return;
+            }
+            Map<TopicPartition, Boolean> found =
+                    parts.onlyMarkers().apply(alike.stream().collect(Collectors.toMap(Rest::partition, Rest::range)));
+            alike.stream()
+                    .filter(rest -> found.containsKey(rest.partition()))
+                    .forEach(rest -> markers.put(rest, found.get(rest.partition())));
+        }
     }
 
     private boolean hasNoRecord(Rest rest) {
