@@ -74,7 +74,13 @@ class ClassArchiveIT {
             List<String> recorded = life(install(dir.resolve("recording")), "recorded", "-XX:DumpLoadedClassList=");
             Files.write(
                     InstalledMirrorctl.deploy().resolve("mirrorctl.classlist"),
-                    recorded.stream().distinct().sorted().toList());
+                    recorded.stream()
+                            // The ids and resolved constants of one process do not fit those of another.
+                            .filter(line -> !line.startsWith("@cp") && !line.contains(" source: "))
+                            .map(line -> line.replaceFirst(" id: \\d+$", ""))
+                            .distinct()
+                            .sorted()
+                            .toList());
         }
         List<String> loaded =
                 life(install(dir.resolve("installed")).withArchive(), "archived", "-Xlog:class+load:file=");
