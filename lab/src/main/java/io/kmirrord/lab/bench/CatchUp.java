@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * Measures what a catch-up costs the producers of other topics on the destination, with and without yielding. Stateless.
  *
  * <p>Method of {@code bench/run --only catch-up}: a producer writes 100 records of 1 KB per second to another topic, before and during
- * the first half of a catch-up. Both topics have six partitions, and the brokers use only C1. With yielding, an untimed catch-up comes
- * first, so the figures exclude the slow start. Set {@code vm.dirty_background_bytes=33554432} on the host, or the kernel's bursts of
- * writeback set the p99.
+ * the first half of a catch-up. Both topics have six partitions, and the brokers use only the first JIT compiler. With yielding, an
+ * untimed catch-up comes first, so the figures exclude the slow start. Set {@code vm.dirty_background_bytes=33554432} on the host, or
+ * the kernel's bursts of writeback set the p99.
  */
 final class CatchUp implements Benchmark {
     static final String NAME = "catch-up";

@@ -27,8 +27,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * Times the failover of many partitions, and their failback, which salvages and truncates a tail of every partition. Both clusters have
  * one broker, and they swap roles after each round. Stateless.
  *
- * <p>Method of {@code bench/run --only failback}: topics have ten partitions, and the JVMs use only C1. Every partition gets three
- * unreplicated records, and the failback is timed until all have caught up. It needs {@code ulimit -n} of 13,000.
+ * <p>Method of {@code bench/run --only failback}: topics have ten partitions, and the JVMs use only the first JIT compiler. Every
+ * partition gets three unreplicated records, and the failback is timed until all have caught up. It needs {@code ulimit -n} of 13,000.
  */
 final class FailbackTime implements Benchmark {
     static final String NAME = "failback";
