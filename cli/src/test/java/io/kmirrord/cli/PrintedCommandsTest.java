@@ -154,7 +154,7 @@ final class PrintedCommandsTest extends FailedOverClusters {
     @Test
     void anErrorKeepsTheClusterAndTheSelection() {
         assertThat(rejected(ExitCode.REFUSED, "--cluster east resume west --topics orders"))
-                .contains("`mirrorctl --cluster east end-drill west --topics orders`");
+                .contains("`mirrorctl --cluster east plan failback west --topics orders`");
     }
 
     @Test
