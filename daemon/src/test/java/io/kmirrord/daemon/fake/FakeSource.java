@@ -166,7 +166,7 @@ public final class FakeSource implements WireClient {
 
     /** Ends the wait of all open fetches, as after fetch.max.wait.ms without data. */
     public synchronized void expire() {
-        sessions.forEach(FakeSession::expire);
+        List.copyOf(sessions).forEach(FakeSession::expire);
     }
 
     /** The open fetches get an empty response, as from a broker whose quota is exceeded. */

@@ -41,46 +41,55 @@ final class TrailingGapProbe {
         if (!permits.tryAcquire()) {
             return completedFuture(false);
         }
-        return Calls.start(() -> probe(partition, gap)).whenComplete((confirmed, problem) -> {
-            long pause = Boolean.TRUE.equals(confirmed) ? 0 : PAUSE_SECONDS;
-            CompletableFuture.delayedExecutor(pause, TimeUnit.SECONDS, Runnable::run)
-                    .execute(permits::release);
-        });
+        return source.topic(partition)
+                .thenCompose(topic -> confirms(partition, topic, gap))
+                .whenComplete((confirmed, problem) -> {
+                    long pause = Boolean.TRUE.equals(confirmed) ? 0 : PAUSE_SECONDS;
+                    CompletableFuture.delayedExecutor(pause, TimeUnit.SECONDS, Runnable::run)
+                            .execute(permits::release);
+                });
     }
 
-    private boolean probe(MirrorPartition partition, TrailingGap gap) {
-        SourceTopic topic = source.topic(partition).join();
-        Optional<Long> logStart = emptyAt(partition, topic, gap);
-        return logStart.isPresent()
-                && servesBelow(partition, topic, logStart.get(), gap.from())
-                && isCompacted(partition.topic())
-                && emptyAt(partition, topic, gap).isPresent();
+    private CompletableFuture<Boolean> confirms(MirrorPartition partition, SourceTopic topic, TrailingGap gap) {
+        return emptyAt(partition, topic, gap)
+                .thenCompose(logStart -> logStart.isEmpty()
+                        ? completedFuture(false)
+                        : servesBelow(partition, topic, logStart.get(), gap.from()))
+                .thenCompose(serves -> serves ? isCompacted(partition.topic()) : completedFuture(false))
+                .thenCompose(compacted -> compacted
+                        ? emptyAt(partition, topic, gap).thenApply(Optional::isPresent)
+                        : completedFuture(false));
     }
 
     /** Returns the log start offset if a fetch at the gap has no records. A new leader hides those above a lower high watermark. */
-    private Optional<Long> emptyAt(MirrorPartition partition, SourceTopic topic, TrailingGap gap) {
-        try (FetchResult result = source.fetchAt(partition, topic, gap.from()).join()) {
-            return result.partitions().stream()
-                    .filter(one -> one.error() == Errors.NONE
-                            && !one.records().isReadable()
-                            && one.highWatermark() >= gap.to())
-                    .map(FetchedPartition::logStartOffset)
-                    .findAny();
-        }
+    private CompletableFuture<Optional<Long>> emptyAt(MirrorPartition partition, SourceTopic topic, TrailingGap gap) {
+        return source.fetchAt(partition, topic, gap.from()).thenApply(response -> {
+            try (FetchResult result = response) {
+                return result.partitions().stream()
+                        .filter(one -> one.error() == Errors.NONE
+                                && !one.records().isReadable()
+                                && one.highWatermark() >= gap.to())
+                        .map(FetchedPartition::logStartOffset)
+                        .findAny();
+            }
+        });
     }
 
     /** The source may have removed the last replicated batch too, so its first one is the second choice. */
-    private boolean servesBelow(MirrorPartition partition, SourceTopic topic, long logStart, long end) {
+    private CompletableFuture<Boolean> servesBelow(
+            MirrorPartition partition, SourceTopic topic, long logStart, long end) {
         return source.batchAt(partition, topic, Math.max(logStart, end - 1))
-                .join()
-                .or(() -> source.batchAt(partition, topic, logStart).join())
-                .filter(batch -> batch.nextOffset() <= end)
-                .isPresent();
+                .thenCompose(
+                        last -> last.isPresent() ? completedFuture(last) : source.batchAt(partition, topic, logStart))
+                .thenApply(found ->
+                        found.filter(batch -> batch.nextOffset() <= end).isPresent());
     }
 
-    private boolean isCompacted(String topic) {
-        ConfigAnswer response = source.admin().configs().read(Set.of(topic)).get(topic);
-        TopicConfigs configs = response == null ? null : response.configs();
-        return configs != null && configs.isCompacted() && !configs.isTrue(ConfigSettings.REMOTE_STORAGE);
+    private CompletableFuture<Boolean> isCompacted(String topic) {
+        return Calls.start(() -> source.admin().configs().read(Set.of(topic))).thenApply(responses -> {
+            ConfigAnswer response = responses.get(topic);
+            TopicConfigs configs = response == null ? null : response.configs();
+            return configs != null && configs.isCompacted() && !configs.isTrue(ConfigSettings.REMOTE_STORAGE);
+        });
     }
 }
