@@ -6,12 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Compares a catch-up into three replicas with a reassignment to three new replicas. Stateless.
- *
- * <p>Method of {@code bench/run --only replicas}: the topic has 667 MB, and the JVMs have the packaged options. Throughput counts each
- * byte once. CPU time includes the source broker, and the column JIT shows the share of compilation that remained after the warm-up.
- */
+/** Compares a catch-up into three replicas with a reassignment to three new replicas. Stateless. */
 final class Replicas implements Benchmark {
     private static final int REPLICAS = 3;
 
