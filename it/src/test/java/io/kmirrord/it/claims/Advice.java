@@ -207,7 +207,7 @@ final class Advice {
         if (line.contains("rpo") && result.err().contains(NOT_CONFIRMED)) {
             return Outcome.ACCEPTED;
         }
-        // The dry run of a planned move also tests the links, which a fault may have cut.
+        // The dry run of a planned move also tests the links, which a fault may have broken.
         if ((line.contains("plan") || (result.out() + result.err()).contains("failed the source check"))
                 && namesObstacle(result)) {
             return Outcome.OBJECTED;

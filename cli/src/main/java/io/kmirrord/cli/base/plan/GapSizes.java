@@ -72,7 +72,7 @@ public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, 
                 .mapToDouble(report -> needed(report, rewindMs))
                 .max()
                 .orElseThrow();
-        // A peak starts anew with its daemon or leader, so 0 can be the pause between two batch jobs.
+        // A peak is reset with its daemon or leader, so 0 can be the pause between two batch jobs.
         boolean unmeasured = known.stream().allMatch(report -> report.activity().peak() <= 0)
                 && known.stream().anyMatch(report -> silentMs(report) > IDLE_MS);
         return rounded(confirmedLoss + Math.max(needed, unmeasured ? (double) OffsetGaps.UNKNOWN_RATE : 0));
