@@ -526,14 +526,6 @@
             </licenseHeader>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -544,7 +536,7 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone and NullAway, which double the CPU time of compilation. .ci/run enables them. -->
+      <!-- The format check, Error Prone and NullAway, which take longer than the compilation itself. .ci/run enables them. -->
       <id>analysis</id>
       <build>
         <pluginManagement>
@@ -575,6 +567,18 @@
           </plugins>
         </pluginManagement>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-clean-plugin</artifactId>
@@ -611,7 +615,6 @@
       <id>prebuilt</id>
       <properties>
         <enforcer.skip>true</enforcer.skip>
-        <spotless.skip>true</spotless.skip>
         <maven.antrun.skip>true</maven.antrun.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <maven.clean.skip>true</maven.clean.skip>
