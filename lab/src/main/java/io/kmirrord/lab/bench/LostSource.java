@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -19,10 +20,15 @@ import java.util.regex.Pattern;
  * <p>Method of {@code bench/run --only lost-source}: both clusters have one broker. Each topic has one partition, and every second one
  * has a record. The source is frozen for half of the outage and then killed, and the live heap is read at the end of each half. Every
  * command runs once, without a class archive. A new JVM that lists the topics with an Admin client is the unit of their times.
+ *
+ * <p>The case {@code destination} first gives this build the same outage of the destination's controller, and then of its broker. After
+ * each, the node restarts, and one more record must be replicated.
  */
 record LostSource(int partitions, int outageSeconds) implements Benchmark {
     static final int PARTITIONS = 2_000;
 
+        private static final String DESTINATION = "destination";
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final List<String> READS = List.of("list", "describe west", "diff west", "check west");
 
@@ -33,7 +39,7 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
 
     @Override
     public Duration budget() {
-        return Duration.ofMinutes(15).plusSeconds(2L * outageSeconds);
+        return Duration.ofMinutes(20).plusSeconds(4L * outageSeconds);
     }
 
     @Override
@@ -43,10 +49,11 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
 
     @Override
     public void measure(Run run) {
-        for (String build : run.selected(List.of(Baseline.PRESENT, Baseline.VERSION), name -> name)) {
+        List<String> cases = run.selected(List.of(Baseline.PRESENT, DESTINATION, Baseline.VERSION), name -> name);
+        for (String build : cases.stream().map(name -> name.equals(DESTINATION) ? Baseline.PRESENT : name).distinct().toList()) {
             run.attemptWithCleanup(build, cleanup -> {
                 try {
-                    measure(run, cleanup, build);
+                    measure(run, cleanup, build, build.equals(Baseline.PRESENT) && cases.contains(DESTINATION));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -54,11 +61,11 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         }
     }
 
-    private void measure(Run run, Cleanup cleanup, String build) throws IOException {
+    private void measure(Run run, Cleanup cleanup, String build, boolean losesDestination) throws IOException {
         Release release = build.equals(Baseline.PRESENT) ? Release.present() : Baseline.release();
         ClusterPair pair = new ClusterPair(run, cleanup, Run.folder(cleanup), release);
         Side west = pair.start("west", brokers -> brokers.heapMb(2_048));
-        Side east = pair.start("east", brokers -> brokers.heapMb(2_048));
+        Side east = pair.start("east", brokers -> brokers.heapMb(2_048).dedicatedControllers(losesDestination ? 1 : 0).startTimeout(PATIENCE));
         pair.connect(west, east, east.cluster().bootstrapServers());
         ClusterPair.startDaemon(east);
         WideTopics wide = WideTopics.of(run.scaled(partitions), 1);
@@ -80,17 +87,32 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         trial.record("Admin client's topic list, s", trial.mirrorctl().adminSeconds());
         trial.observe("with the source");
 
-        KafkaNode source = west.cluster().node(1);
-        Duration half = Duration.ofSeconds(outageSeconds).dividedBy(2);
-        source.pause();
-        run.pause(half);
-        trial.observe("source frozen");
-        source.kill();
-        run.pause(half);
-        trial.observe("source killed");
+                if (losesDestination) {
+            KafkaNode controller = east.cluster().controllers().getFirst();
+            for (KafkaNode node : List.of(controller, east.cluster().node(1))) {
+                String name = node.equals(controller) ? "controller" : "broker";
+                outage(run, node, name, trial::heap);
+                node.start();
+                filled.write(west.cluster(), "record", 1);
+                filled.awaitEnds(east.admin(), filled.end(west.admin()));
+                trial.heap(name + " restarted");
+            }
+        }
+        outage(run, west.cluster().node(1), "source", trial::observe);
+
         trial.time("failover west --yes");
         trial.timeAnyVerdict("plan failback west", "after the failover");
         trial.timeAnyVerdict("list", "after the failover");
+    }
+
+        private void outage(Run run, KafkaNode node, String name, Consumer<String> observer) {
+        Duration half = Duration.ofSeconds(outageSeconds).dividedBy(2);
+        node.pause();
+        run.pause(half);
+        observer.accept(name + " frozen");
+        node.kill();
+        run.pause(half);
+        observer.accept(name + " killed");
     }
 
     private record Trial(Run run, String build, ClusterPair pair, Side east, InstalledMirrorctl mirrorctl) {
@@ -102,7 +124,7 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
             run.settle();
             record(
                     "`" + line.split(" ", -1)[0] + "`, s",
-                    mirrorctl.seconds(Duration.ofMinutes(10), line.split(" ", -1)));
+                    mirrorctl.seconds(PATIENCE, line.split(" ", -1)));
         }
 
         void timeAnyVerdict(String line, String condition) {
@@ -115,6 +137,11 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         }
 
         void observe(String condition) {
+            heap(condition);
+            READS.forEach(line -> timeAnyVerdict(line, condition));
+        }
+
+        void heap(String condition) {
             String jcmd =
                     Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
             String histogram = Jvms.output(new ProcessBuilder(
@@ -127,7 +154,6 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
                                     .orElseThrow()
                                     .group(1))
                             / (double) (1 << 20));
-            READS.forEach(line -> timeAnyVerdict(line, condition));
         }
     }
 }
