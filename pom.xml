@@ -43,8 +43,6 @@
     <kafka.line42.version>4.2.2</kafka.line42.version>
     <kafka.line43.version>4.3.2</kafka.line43.version>
     <kafka.line44.version>4.4.0</kafka.line44.version>
-    <!-- The newest release of Kafka's file connectors on Maven Central. -->
-    <connect-file.version>4.3.2</connect-file.version>
 
     <netty.version>4.2.22.Final</netty.version>
     <!-- The OAuth classes of kafka-clients need Jackson 2, so Jackson 3 would be a second copy in the packages. -->
@@ -184,7 +182,7 @@
       <dependency>
         <groupId>org.apache.kafka</groupId>
         <artifactId>connect-file</artifactId>
-        <version>${connect-file.version}</version>
+        <version>${kafka.version}</version>
         <!-- The worker that loads the connectors brings these. -->
         <exclusions>
           <exclusion>

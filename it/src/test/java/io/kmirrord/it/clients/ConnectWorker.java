@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaVersion;
+import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.process.FreePorts;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.Poll;
@@ -74,10 +75,7 @@ public final class ConnectWorker implements AutoCloseable {
                 .filter(jar -> jar.toString().contains("connect-file"))
                 .findFirst()
                 .orElseThrow();
-        // The runtime must have the version of the connectors.
-        KafkaVersion version =
-                KafkaVersion.parse(connectors.getFileName().toString().replaceAll("^connect-file-|\\.jar$", ""));
-        List<Path> classPath = new ArrayList<>(runtime.apply(version));
+        List<Path> classPath = new ArrayList<>(runtime.apply(Versions.DEFAULT));
         classPath.add(connectors);
         return new JavaCommand(ID, "org.apache.kafka.connect.cli.ConnectDistributed", classPath)
                 .jvmOptions(Application.JVM_OPTIONS)

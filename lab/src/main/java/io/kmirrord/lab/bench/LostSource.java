@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 record LostSource(int partitions, int outageSeconds) implements Benchmark {
     static final int PARTITIONS = 2_000;
 
-        private static final String DESTINATION = "destination";
+    private static final String DESTINATION = "destination";
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
     private static final List<String> READS = List.of("list", "describe west", "diff west", "check west");
@@ -50,7 +50,10 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
     @Override
     public void measure(Run run) {
         List<String> cases = run.selected(List.of(Baseline.PRESENT, DESTINATION, Baseline.VERSION), name -> name);
-        for (String build : cases.stream().map(name -> name.equals(DESTINATION) ? Baseline.PRESENT : name).distinct().toList()) {
+        for (String build : cases.stream()
+                .map(name -> name.equals(DESTINATION) ? Baseline.PRESENT : name)
+                .distinct()
+                .toList()) {
             run.attemptWithCleanup(build, cleanup -> {
                 try {
                     measure(run, cleanup, build, build.equals(Baseline.PRESENT) && cases.contains(DESTINATION));
@@ -65,7 +68,11 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         Release release = build.equals(Baseline.PRESENT) ? Release.present() : Baseline.release();
         ClusterPair pair = new ClusterPair(run, cleanup, Run.folder(cleanup), release);
         Side west = pair.start("west", brokers -> brokers.heapMb(2_048));
-        Side east = pair.start("east", brokers -> brokers.heapMb(2_048).dedicatedControllers(losesDestination ? 1 : 0).startTimeout(PATIENCE));
+        Side east = pair.start(
+                "east",
+                brokers -> brokers.heapMb(2_048)
+                        .dedicatedControllers(losesDestination ? 1 : 0)
+                        .startTimeout(PATIENCE));
         pair.connect(west, east, east.cluster().bootstrapServers());
         ClusterPair.startDaemon(east);
         WideTopics wide = WideTopics.of(run.scaled(partitions), 1);
@@ -87,7 +94,7 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         trial.record("Admin client's topic list, s", trial.mirrorctl().adminSeconds());
         trial.observe("with the source");
 
-                if (losesDestination) {
+        if (losesDestination) {
             KafkaNode controller = east.cluster().controllers().getFirst();
             for (KafkaNode node : List.of(controller, east.cluster().node(1))) {
                 String name = node.equals(controller) ? "controller" : "broker";
@@ -105,7 +112,7 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
         trial.timeAnyVerdict("list", "after the failover");
     }
 
-        private void outage(Run run, KafkaNode node, String name, Consumer<String> observer) {
+    private void outage(Run run, KafkaNode node, String name, Consumer<String> observer) {
         Duration half = Duration.ofSeconds(outageSeconds).dividedBy(2);
         node.pause();
         run.pause(half);
@@ -122,9 +129,7 @@ record LostSource(int partitions, int outageSeconds) implements Benchmark {
 
         void time(String line) {
             run.settle();
-            record(
-                    "`" + line.split(" ", -1)[0] + "`, s",
-                    mirrorctl.seconds(PATIENCE, line.split(" ", -1)));
+            record("`" + line.split(" ", -1)[0] + "`, s", mirrorctl.seconds(PATIENCE, line.split(" ", -1)));
         }
 
         void timeAnyVerdict(String line, String condition) {

@@ -2,7 +2,6 @@
 package io.kmirrord.lab.bench;
 
 import io.kmirrord.testkit.cluster.KafkaClassPath;
-import io.kmirrord.testkit.cluster.KafkaVersion;
 import io.kmirrord.testkit.cluster.Versions;
 import io.kmirrord.testkit.process.JavaCommand;
 import io.kmirrord.testkit.process.LogTail;
@@ -23,8 +22,6 @@ final class MirrorMaker implements Copier {
     static final String TUNED_NAME = NAME + ", tuned";
 
     private static final String MAIN_CLASS = "org.apache.kafka.connect.mirror.MirrorMaker";
-    /** The latest published version. */
-    private static final KafkaVersion VERSION = Versions.of("4.3");
 
     private static final int HEAP_MB = 1024;
 
@@ -74,7 +71,7 @@ final class MirrorMaker implements Copier {
             Files.createDirectories(dir);
             var file = Files.writeString(dir.resolve(alias + ".properties"), properties(topic.name()));
             process = Optional.of(SupervisedProcess.start(
-                    new JavaCommand("mirror-maker", MAIN_CLASS, KafkaClassPath.mirrorMaker(VERSION))
+                    new JavaCommand("mirror-maker", MAIN_CLASS, KafkaClassPath.mirrorMaker(Versions.DEFAULT))
                             .heapMb(HEAP_MB)
                             .jvmOptions(jvmOptions)
                             .arguments(List.of(file.toString()))
