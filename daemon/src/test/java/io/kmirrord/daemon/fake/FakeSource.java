@@ -63,6 +63,7 @@ public final class FakeSource implements WireClient {
             new HashMap<>();
 
     private final List<CompletableFuture<Map<TopicPartition, ListedOffset>>> heldOffsets = new ArrayList<>();
+    private boolean appliesOptions;
     private boolean holdsOffsets;
     private boolean holdsLookups;
     private int epochLookups;
@@ -172,6 +173,11 @@ public final class FakeSource implements WireClient {
     /** The open fetches get an empty response, as from a broker whose quota is exceeded. */
     public synchronized void throttle() {
         sessions.forEach(FakeSession::throttle);
+    }
+
+    /** Lets new sessions apply the options that they are opened with, so that a fetch without minimum bytes does not wait. */
+    public synchronized void applyOptions() {
+        appliesOptions = true;
     }
 
     /** Stops responding to fetches, as on a saturated connection. Other requests still get responses. */
@@ -319,6 +325,9 @@ public final class FakeSource implements WireClient {
     @Override
     public synchronized FetchSession openSession(int brokerId, FetchOptions options) {
         FakeSession session = new FakeSession(this);
+        if (appliesOptions) {
+            session.options(options);
+        }
         sessions.add(session);
         return session;
     }

@@ -88,14 +88,18 @@ final class BrokerReader implements AutoCloseable {
         }
         logStart = answer.logStartOffset();
         highWatermark = answer.highWatermark();
-        // Copied, so that the memory shared with replication is released immediately.
+        return copy(answer);
+    }
+
+    /** Copies a response, so that the memory shared with replication is released immediately. */
+    static LogPart copy(FetchedPartition answer) {
         ByteBuf records = answer.records();
         byte[] bytes = new byte[records.readableBytes()];
         if (bytes.length > 0) {
             // The buffer of a response without records has already been released.
             records.getBytes(records.readerIndex(), bytes);
         }
-        return new LogPart(ByteBuffer.wrap(bytes), logStart, highWatermark, "");
+        return new LogPart(ByteBuffer.wrap(bytes), answer.logStartOffset(), answer.highWatermark(), "");
     }
 
     private LogPart nothing(String damage) {

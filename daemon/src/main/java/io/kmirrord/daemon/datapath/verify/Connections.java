@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -51,8 +52,8 @@ final class Connections implements AutoCloseable {
     private final DestinationClient here;
     private final ClusterConfigs configsHere;
     private final FetchOptions options;
-    private final Map<Integer, BrokerReader> sourceReaders = new HashMap<>();
-    private final Map<Integer, BrokerReader> readers = new HashMap<>();
+    private final Map<Broker, BrokerReader> readers = new HashMap<>();
+    private final Map<Broker, SharedFetches> shared = new HashMap<>();
     private final Map<Role, Map<TopicPartition, Found>> foundAhead = new EnumMap<>(Role.class);
     private List<TopicPartition> upcoming = List.of();
 
@@ -77,10 +78,12 @@ final class Connections implements AutoCloseable {
         this.options = new FetchOptions(0, 0, maxBytes);
     }
 
+    private record Broker(Role role, int id) {}
+
     /** A partition in one of the two clusters. */
     record Found(TopicIdPartition partition, ClusterMetadata.Partition metadata, long highWatermark, long atNanos) {}
 
-    /** Names the partitions that follow, so that small ones share their lookups. */
+    /** Names the partitions that follow, so that small ones share their lookups and fetches. */
     void expect(List<TopicPartition> partitions) {
         upcoming = partitions;
     }
@@ -170,26 +173,42 @@ final class Connections implements AutoCloseable {
     }
 
     /** Reads from one of the source's brokers, leader or follower. */
-    ReplicaReader source(int brokerId, Found found) {
-        return sourceReaders
-                .computeIfAbsent(
-                        brokerId,
-                        id -> new BrokerReader(
-                                "broker " + id + " of the source",
-                                source.client().openSession(id, options),
-                                topic -> advice(Role.MIRROR, topic)))
-                .of(found.partition());
+    ReplicaReader source(int brokerId, Found found) throws InterruptedException {
+        Broker broker = new Broker(Role.MIRROR, brokerId);
+        ReplicaReader own = reader(source.client(), broker, "source").of(found.partition());
+        // Only the followers of compacted topics are read, so the following partitions probably do not need this
+        // broker.
+        return brokerId == found.metadata().leaderId()
+                ? shared(source.client(), broker)
+                        .of(found, () -> following(broker.role(), next -> next.leaderId() == brokerId), own)
+                : own;
     }
 
     /** Reads from one of the destination's brokers, leader or follower. */
-    ReplicaReader replica(int nodeId, Found found) {
+    ReplicaReader replica(int nodeId, Found found) throws InterruptedException {
+        Broker broker = new Broker(Role.DAEMON, nodeId);
+        ReplicaReader own = reader(here.client(), broker, "destination").of(found.partition());
+        return shared(here.client(), broker)
+                .of(found, () -> following(broker.role(), next -> next.isr().contains(nodeId)), own);
+    }
+
+    private BrokerReader reader(WireClient client, Broker broker, String cluster) {
         return readers.computeIfAbsent(
-                        nodeId,
-                        id -> new BrokerReader(
-                                "broker " + id + " of the destination",
-                                here.client().openSession(id, options),
-                                topic -> advice(Role.DAEMON, topic)))
-                .of(found.partition());
+                broker,
+                _ -> new BrokerReader(
+                        "broker " + broker.id() + " of the " + cluster,
+                        client.openSession(broker.id(), options),
+                        topic -> advice(broker.role(), topic)));
+    }
+
+    private SharedFetches shared(WireClient client, Broker broker) {
+        return shared.computeIfAbsent(broker, _ -> new SharedFetches(client.openSession(broker.id(), options)));
+    }
+
+    private List<Found> following(Role role, Predicate<ClusterMetadata.Partition> isRead) {
+        return foundAhead.getOrDefault(role, Map.of()).values().stream()
+                .filter(found -> isRead.test(found.metadata()))
+                .toList();
     }
 
     /** Returns whether the source compacts a topic, or the destination does as the mirror's settings declare. */
@@ -249,7 +268,7 @@ final class Connections implements AutoCloseable {
 
     @Override
     public void close() {
-        sourceReaders.values().forEach(BrokerReader::close);
+        shared.values().forEach(SharedFetches::close);
         readers.values().forEach(BrokerReader::close);
         admin.close();
         source.close();

@@ -110,7 +110,9 @@ final class PartitionCheck implements PartitionRun.Host {
         absent.addAll(lagging);
         outOfSync(there).forEach(broker -> absent.add(CopyDifference.sourceNode(broker)));
         Map<Integer, ReplicaReader> replicas = sourceFollowers(there);
-        here.metadata().isr().forEach(node -> replicas.put(node, connections.replica(node, here)));
+        for (int node : here.metadata().isr()) {
+            replicas.put(node, connections.replica(node, here));
+        }
         KeySpills.Subject subject = new KeySpills.Subject(
                 newest.generation(),
                 newest.sinceMs(),
