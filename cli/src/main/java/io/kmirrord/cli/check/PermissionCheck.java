@@ -22,6 +22,7 @@ import io.kmirrord.model.settings.Precaution;
 import io.kmirrord.model.settings.Printable;
 import io.kmirrord.model.settings.SourceSettings;
 import io.kmirrord.model.settings.TopicNames;
+import io.kmirrord.model.view.CheckOutcome;
 import io.kmirrord.model.view.PermissionOutcome;
 import io.kmirrord.statetopic.StateTopicConfig;
 import io.kmirrord.statetopic.TopicPatterns;
@@ -55,6 +56,7 @@ public final class PermissionCheck {
     private final Set<String> untested = new LinkedHashSet<>();
     private boolean callerTested;
     private boolean silent;
+    private boolean sourceLost;
 
     private record Entry(MissingGrant missing, Need need) {}
 
@@ -117,7 +119,10 @@ public final class PermissionCheck {
     private void testCaller() {
         TopicNames names = TopicNames.of(plan.config());
         test(destination, config -> needs(scope(config).onDestination(names), topics));
-        if (!dismissed.contains(Precaution.FAILBACK)) {
+        if (sourceLost) {
+            // A source that accepts connections but does not respond would cost a timeout for each of its addresses.
+            untested.add("all roles on " + source.name + ": no daemon can reach it");
+        } else if (!dismissed.contains(Precaution.FAILBACK)) {
             if (source.endpoint.isEmpty()
                     && destination.authorizes
                     && plan.config().containsKey(SourceSettings.PROFILE)) {
@@ -199,8 +204,13 @@ public final class PermissionCheck {
         }
     }
 
-    /** Adds the result of one daemon. */
-    public void add(PermissionOutcome outcome) {
+    /** Adds the results of the daemons that have responded. */
+    public void add(List<CheckOutcome> outcomes) {
+        sourceLost = !outcomes.isEmpty() && outcomes.stream().allMatch(CheckOutcome::isSourceUnreachable);
+        outcomes.forEach(outcome -> add(outcome.permissions()));
+    }
+
+    private void add(PermissionOutcome outcome) {
         untested.addAll(outcome.untested());
         if (source.servers.isEmpty()) {
             source.servers = outcome.sourceServers();

@@ -70,7 +70,7 @@ public record SourceCheckRequest(Invocation call, Duration timeout, PermissionCh
                 rows.addAll(CheckReport.rows(node, host, outcome));
             }
         }
-        responses.forEach(response -> permissions.add(response.permissions()));
+        permissions.add(responses);
         CheckReport report = new CheckReport(plan.mirror(), rows, null, permissions.report(), false);
         String order = responses.stream()
                 .map(CheckOutcome::orderAdvice)

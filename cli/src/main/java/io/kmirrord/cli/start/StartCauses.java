@@ -100,7 +100,7 @@ public record StartCauses(Invocation call, Destination destination, StartRequest
                         expiresMs -> plan.request(node.get(), expiresMs, false),
                         Requests.Cleanup.PARTS,
                         "the start was rejected",
-                        (_, outcome) -> CheckOutcome.of(outcome.details()).permissions())
+                        (_, outcome) -> List.of(CheckOutcome.of(outcome.details())))
                 .ifPresent(permissions::add);
         boolean lacks = permissions.report().grants().anyMatch(one -> one.need() == PermissionReport.Need.REQUIRED);
         if (lacks) {

@@ -21,9 +21,11 @@ import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.PermissionOutcome;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.SourceProblem;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statemachine.decision.FailureCode;
 import io.kmirrord.testkit.junit.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +88,10 @@ final class MissingPermissionsTest {
         Map<String, String> details = new CheckOutcome(
                         Map.of(), "", start, new PermissionOutcome(List.of(missing), List.of(), "source:9093"))
                 .details();
+        respond(cluster, details);
+    }
+
+    private static void respond(FakeCluster cluster, Map<String, String> details) {
         cluster.state.react(record -> record.key() instanceof RecordKey.Request key && record.value() != null
                 ? List.of(new StateRecord(
                         new RecordKey.RequestOutcome(key.mirror(), key.requestId()),
@@ -98,10 +104,14 @@ final class MissingPermissionsTest {
                 : List.of());
     }
 
-    private String run(int exitCode, String line) {
-        FakeCluster.Run run = east.runIn(
+    private FakeCluster.Run runAny(String line) {
+        return east.runIn(
                 Map.of(NamedCluster.FILE_VARIABLE, dir.resolve("clusters").toString()),
                 ("--cluster east " + line).split(" ", -1));
+    }
+
+    private String run(int exitCode, String line) {
+        FakeCluster.Run run = runAny(line);
         assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
         return run.out() + run.err();
     }
@@ -207,5 +217,22 @@ final class MissingPermissionsTest {
         assertThat(run(ExitCode.OK, "check west"))
                 .contains("the caller on west", "no connection to w:9092")
                 .doesNotContain("Missing permissions");
+    }
+
+    private void failToConnect(FailureCode code) {
+        respond(east, Map.of("connection", new SourceProblem("no connection", code.remedy()).stored()));
+        east.authorizer.contacted.clear();
+    }
+
+    @Test
+    void aSourceThatNoDaemonReachesGetsNoConnection() {
+        failToConnect(FailureCode.SOURCE_UNREACHABLE);
+        assertThat(runAny("check west -o json").out()).contains("all roles on west: no daemon can reach it");
+        runAny("create b --source west --topics orders --check");
+        assertThat(east.authorizer.contacted).containsOnly(EAST);
+
+        failToConnect(FailureCode.SOURCE_UNAUTHENTICATED);
+        runAny("check west");
+        assertThat(east.authorizer.contacted).as("it responds").contains(WEST);
     }
 }

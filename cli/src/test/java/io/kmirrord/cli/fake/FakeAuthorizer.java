@@ -19,6 +19,7 @@ public final class FakeAuthorizer implements Authorizer {
     public static final String CALLER = "User:ANONYMOUS";
 
     public final Set<String> unreachable = new HashSet<>();
+    public final Set<String> contacted = new HashSet<>();
 
     private final Map<Object, Map<String, List<Grant>>> acls = new HashMap<>();
 
@@ -41,6 +42,7 @@ public final class FakeAuthorizer implements Authorizer {
     @Override
     public Optional<AclList> topicAcls(Map<String, Object> client) {
         String servers = String.valueOf(client.get("bootstrap.servers"));
+        contacted.add(servers);
         if (unreachable.contains(servers)) {
             throw new NetworkException("no connection to " + servers);
         }

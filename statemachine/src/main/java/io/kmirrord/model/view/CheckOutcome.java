@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.model.view;
 
+import io.kmirrord.statemachine.decision.FailureCode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,13 @@ public record CheckOutcome(
                 Optional.ofNullable(details.get(PERMISSIONS))
                         .map(PermissionOutcome::parse)
                         .orElse(PermissionOutcome.NONE));
+    }
+
+    /** Returns whether no broker of the source responded to the daemon, not even with a rejection. */
+    public boolean isSourceUnreachable() {
+        return problems.entrySet().stream()
+                .anyMatch(one -> SourceProbe.of(one.getKey()) == SourceProbe.CONNECTION
+                        && one.getValue().remedy().equals(FailureCode.SOURCE_UNREACHABLE.remedy()));
     }
 
     /** Returns the stored form. */

@@ -137,6 +137,8 @@ final class SourceChecksTest {
         listen();
         ask("own", 3, "source.bootstrap.servers", "west:1", 2_000);
         assertThat(answer("own").details().toString()).contains("known to be lost");
+        assertThat(CheckOutcome.of(answer("own").details()).isSourceUnreachable())
+                .isTrue();
         assertThat(source.askedWhatIsHeld()).isFalse();
         ask("other", 3, "source.bootstrap.servers", "north:1", 2_000);
         assertThat(answer("other").details().toString()).contains("was requested");
