@@ -297,6 +297,14 @@ final class MirrorLease implements AutoCloseable {
 
     private void syncNow(RecordKey.Request key) {
         SyncNowJob answer = new SyncNowJob(calls, key);
+        questions.soon(request("sync", once(() -> {
+            if (!answer.answerIfLost()) {
+                discoverAndSync(answer);
+            }
+        })));
+    }
+
+    private void discoverAndSync(SyncNowJob answer) {
         Map<String, Rounds> all = new HashMap<>(rounds);
         all.put(LostBeginnings.SUBJECT, new LostBeginnings(calls).rounds());
         topics.soon(request("discovery of topics", once(() -> {

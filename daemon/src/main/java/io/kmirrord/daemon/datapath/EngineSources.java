@@ -46,6 +46,11 @@ public final class EngineSources implements SourceAccess {
     }
 
     @Override
+    public void requireNotLost(String mirror) {
+        Calls.await(() -> request(present -> present.unlessLost(mirror).thenApply(_ -> true)));
+    }
+
+    @Override
     public SourceAdmin admin(String mirror) {
         return Calls.await(() -> request(present -> present.admin(mirror)));
     }

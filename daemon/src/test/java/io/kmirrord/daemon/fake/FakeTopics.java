@@ -13,6 +13,7 @@ import io.kmirrord.model.stage.MirroredTopic;
 import io.kmirrord.model.view.FormerMirror;
 import io.kmirrord.model.view.Hop;
 import io.kmirrord.protocol.ClusterMetadata;
+import io.kmirrord.protocol.NoBrokerException;
 import io.kmirrord.statemachine.PartitionId;
 import io.kmirrord.statemachine.SourcePosition;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ public final class FakeTopics implements SourceAccess {
     private SourcePolicy policy = SourcePolicy.EVERYTHING;
     private @Nullable RuntimeException failure;
     private @Nullable RuntimeException upstreamFailure;
+    private boolean lost;
 
     /** Returns the source's groups, configs and ACLs. */
     public FakeAdmin admin() {
@@ -125,6 +127,18 @@ public final class FakeTopics implements SourceAccess {
     public synchronized SourceListing allTopics(String mirror) {
         failIfSet();
         return listing();
+    }
+
+    /** Sets whether the source is known to be lost, which affects no other request. */
+    public synchronized void lost(boolean known) {
+        lost = known;
+    }
+
+    @Override
+    public synchronized void requireNotLost(String mirror) {
+        if (lost) {
+            throw Calls.failure("a request", new NoBrokerException("no broker responds", null));
+        }
     }
 
     @Override

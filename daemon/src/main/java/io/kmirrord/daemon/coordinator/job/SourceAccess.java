@@ -23,6 +23,9 @@ public interface SourceAccess {
     /** Lists all topics of a mirror's source that its principal may describe. */
     SourceListing allTopics(String mirror);
 
+    /** Fails within a second if a mirror's source is known to be lost. Sends nothing while it responds. */
+    void requireNotLost(String mirror);
+
     /** Returns the Admin client of a mirror's source cluster. */
     SourceAdmin admin(String mirror);
 

@@ -10,7 +10,9 @@ import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.settings.NameList;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.StateView.DesiredTopic;
 import io.kmirrord.model.view.SyncOutcome;
+import io.kmirrord.statemachine.Desired;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,27 @@ public final class SyncNowJob {
         this.key = key;
     }
 
+    /**
+     * Writes the outcome if the source is known to be lost, and returns whether it did. The two steps would queue behind periodic jobs
+     * that wait for their timeouts.
+     */
+    public boolean answerIfLost() {
+        List<DesiredTopic> topics = calls.state()
+                .readOwn(view -> List.copyOf(view.topics(calls.mirror()).values()));
+        // The work for stopped topics does not need the source.
+        if (topics.stream().allMatch(topic -> topic.state() == Desired.STOPPED)) {
+            return false;
+        }
+        try {
+            calls.parts().source().requireNotLost(calls.mirror());
+            return false;
+        } catch (NoAnswerException e) {
+            problems.add("the source is unreachable: " + e.getMessage());
+            answer();
+            return true;
+        }
+    }
+
     public void discover(DiscoveryJob discovery) {
         try {
             DiscoveryJob.Found found = discovery.discover();
@@ -55,6 +78,10 @@ public final class SyncNowJob {
         List<Supplier<Boolean>> rounds = new ArrayList<>();
         syncs.forEach((subject, sync) -> rounds.add(() -> round(subject, sync)));
         Calls.all(rounds);
+        answer();
+    }
+
+    private void answer() {
         String message = problems.isEmpty()
                 ? "everything was checked"
                 : "not synced: " + String.join("; ", problems.stream().sorted().toList());

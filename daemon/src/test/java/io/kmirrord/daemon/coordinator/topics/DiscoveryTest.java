@@ -9,6 +9,7 @@ import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.SyncOutcome;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.SourcePosition;
 import io.kmirrord.statemachine.StateName;
@@ -80,6 +81,20 @@ final class DiscoveryTest {
 
     private Desired desired(String topic) {
         return site.topic.ask(view -> view.desired("m", topic)).orElseThrow().state();
+    }
+
+    @Test
+    void aSyncRunsNoRoundWhileTheSourceIsKnownToBeLost() {
+        site.source.lost(true);
+
+        RecordValue.Outcome lost = sync("lost");
+
+        assertThat(lost.done()).isFalse();
+        assertThat(lost.message()).contains("the source is unreachable", "no broker responds");
+        assertThat(SyncOutcome.of(lost.details()).notSynced()).isEmpty();
+
+        site.source.lost(false);
+        assertThat(SyncOutcome.of(sync("back").details()).notSynced()).containsKey("topics");
     }
 
     @Test
