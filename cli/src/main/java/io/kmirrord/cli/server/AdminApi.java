@@ -9,6 +9,7 @@ import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.io.Durations;
 import io.kmirrord.cli.base.operation.Endpoint;
 import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.operation.Peers;
 import io.kmirrord.cli.base.plan.Operator;
 import io.kmirrord.cli.base.plan.Stamp;
 import io.kmirrord.cli.base.request.Field;
@@ -245,7 +246,7 @@ public final class AdminApi implements AutoCloseable {
                         facts.topics().size(), facts.definition().includes().size()));
                 rules.requireScope(input, facts);
                 if (target.route().role == Route.Role.ADMINISTRATOR_OF_BOTH) {
-                    cluster = new CallerEndpoint(cluster, authorizedPeer(input, facts));
+                    cluster = new CallerEndpoint(cluster, authorizedPeer(state.get(), input, facts));
                 }
             }
             Actions.Action action = new Actions(invocation(cluster), input).action(state);
@@ -255,7 +256,7 @@ public final class AdminApi implements AutoCloseable {
             return action;
         }
 
-        private Endpoint authorizedPeer(Input input, MirrorSnapshot facts) {
+        private Endpoint authorizedPeer(Destination destination, Input input, MirrorSnapshot facts) {
             if (server.cluster().name().isEmpty()) {
                 throw CliError.NO_PEER.withRemedy(
                         "start the server with --cluster NAME", mirror, "the server's cluster has no name");
@@ -266,6 +267,7 @@ public final class AdminApi implements AutoCloseable {
                                     facts.definition().config().get(SourceSettings.PROFILE)))
                             .orElseThrow(() -> CliError.NO_PEER.withRemedy(
                                     "add the field peer", mirror, "it has no source profile")));
+            Peers.requireRunning(invocation(server.cluster()), destination, peer);
             try (Permissions there = login(peer, request, credentials)) {
                 if (!there.isAdministrator()) {
                     throw rules.needsAdministrator(

@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the directions of mirrors from their cluster, and from each source that is a named cluster. It keeps the sources open for further
@@ -34,6 +36,8 @@ final class DirectionReader implements AutoCloseable {
 
     private final Invocation call;
     private final Destination destination;
+    /** The ids of the clusters that daemons report unreachable. */
+    private final Set<String> lost;
     /** By cluster id. */
     private final Map<String, Directions.Source> sources = new HashMap<>();
 
@@ -45,16 +49,21 @@ final class DirectionReader implements AutoCloseable {
 
     private boolean closed;
 
-    DirectionReader(Invocation call, Destination destination) {
+    /** @param mirrors all that will be read: one that has lost its source spares the stopped ones of that source the wait */
+    DirectionReader(Invocation call, Destination destination, List<MirrorReport> mirrors) {
         this.call = call;
         this.destination = destination;
+        this.lost = mirrors.stream()
+                .filter(mirror -> mirror.sourceAwaySince() != null)
+                .flatMap(mirror -> Stream.ofNullable(mirror.sourceClusterId()))
+                .collect(Collectors.toSet());
     }
 
     Directions of(MirrorReport mirror) {
         List<MirroredTopic> own = existing(destination.read(view -> MirroredTopics.of(view, mirror.mirror())));
         String sourceId = mirror.sourceClusterId();
         // An outage must not delay the report on which the operator decides to fail over.
-        Optional<Directions.Source> source = sourceId == null || own.isEmpty() || mirror.sourceAwaySince() != null
+        Optional<Directions.Source> source = sourceId == null || own.isEmpty() || lost.contains(sourceId)
                 ? Optional.empty()
                 : source(sourceId, candidates(mirror, own));
         return new Directions(call.cluster().name(), own, source);
@@ -100,7 +109,9 @@ final class DirectionReader implements AutoCloseable {
             List<String> names = new ArrayList<>(candidates);
             names.removeIf(name ->
                     !tried.computeIfAbsent(clusterId, id -> new HashSet<>()).add(name));
-            Peers.quietly(call, names, clusterId, SOURCE_RESPONSE, this::read)
+            call.awaiting(
+                            "a response from " + String.join(" or ", names),
+                            () -> Peers.quietly(call, names, clusterId, SOURCE_RESPONSE, this::read))
                     .ifPresent(found -> sources.put(clusterId, found));
         }
         return Optional.ofNullable(sources.get(clusterId));

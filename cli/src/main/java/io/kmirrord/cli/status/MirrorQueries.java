@@ -32,9 +32,10 @@ public record MirrorQueries(Invocation call) {
             Destination destination, Optional<String> mirror, TopicPatterns patterns, boolean onlyFailed) {
         Heartbeats heartbeats = call.heartbeats(destination);
         List<MirrorReport> mirrors = new ArrayList<>();
-        try (DirectionReader reader = new DirectionReader(call, destination)) {
+        List<MirrorReport> seen = Snapshot.of(destination, mirror, patterns, heartbeats);
+        try (DirectionReader reader = new DirectionReader(call, destination, seen)) {
             FollowUpReader followUps = new FollowUpReader(call, destination, reader);
-            for (MirrorReport one : Snapshot.of(destination, mirror, patterns, heartbeats)) {
+            for (MirrorReport one : seen) {
                 Directions directions = reader.of(one);
                 MirrorReport staged =
                         one.withStages(directions, followUps.of(one, directions, Snapshot.wanted(patterns)));
@@ -45,7 +46,7 @@ public record MirrorQueries(Invocation call) {
     }
 
     private List<MirrorReport> withStages(Destination destination, List<MirrorReport> mirrors) {
-        try (DirectionReader directions = new DirectionReader(call, destination)) {
+        try (DirectionReader directions = new DirectionReader(call, destination, mirrors)) {
             return mirrors.stream()
                     .map(mirror -> mirror.withStages(directions.of(mirror), FollowUps.NONE))
                     .toList();

@@ -19,6 +19,11 @@ public record VerifiedPartition(
         return stuck || (pass != null && pass.endedMs() > 0);
     }
 
+    /** Returns the same partition with a blocker, unless it has one or needs none. */
+    VerifiedPartition blockedBy(String why) {
+        return isOver() || !blocker.isEmpty() ? this : new VerifiedPartition(topic, partition, pass, why, false);
+    }
+
     /** Returns why the comparison is incomplete; empty if it is still running normally, or is done. */
     public String reason() {
         if (pass != null

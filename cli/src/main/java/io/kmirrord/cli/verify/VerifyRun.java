@@ -3,19 +3,25 @@ package io.kmirrord.cli.verify;
 
 import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.cluster.DestinationTopic;
+import io.kmirrord.cli.base.io.Durations;
 import io.kmirrord.cli.base.operation.Invocation;
+import io.kmirrord.cli.base.operation.LiveSource;
+import io.kmirrord.cli.base.operation.Snapshot;
 import io.kmirrord.cli.base.plan.StateQuota;
 import io.kmirrord.cli.base.progress.ProgressLines;
 import io.kmirrord.cli.base.progress.Waiter;
 import io.kmirrord.model.settings.Plural;
+import io.kmirrord.model.survey.SurveyResult;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.StateView;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Has the daemons compare mirror partitions with the source. For one thread; blocks, and fails as {@link VerifyRequestPlan} does.
@@ -25,6 +31,7 @@ import java.util.Optional;
 public record VerifyRun(Invocation call, TopicPatterns patterns, Optional<Long> rate) {
     public static final String DEFAULT_TIMEOUT = "10m";
 
+    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
     private static final long LEAST_RATE = 1_000;
     private static final long MOST_RATE = 1L << 40;
 
@@ -49,11 +56,15 @@ public record VerifyRun(Invocation call, TopicPatterns patterns, Optional<Long> 
         send(destination, plan(destination));
     }
 
-    /** Requests a verification, and returns its results. It continues after the timeout. */
+    /** Requests a verification, and returns its results. It continues after the timeout, and once a lost source is back. */
     public VerifyReport carryOut(Destination destination, Duration timeout) {
         VerifyRequestPlan plan = plan(destination);
         RecordKey request = send(destination, plan);
-        List<VerifiedPartition> partitions = await(destination, plan, timeout);
+        List<VerifiedPartition> partitions = lostSource(destination, timeout)
+                .map(why -> await(destination, plan, Duration.ZERO).stream()
+                        .map(partition -> partition.blockedBy(why))
+                        .toList())
+                .orElseGet(() -> await(destination, plan, timeout));
         if (partitions.stream().allMatch(VerifiedPartition::isOver)) {
             destination.write(List.of(new StateRecord(request, null)));
         }
@@ -67,6 +78,20 @@ public record VerifyRun(Invocation call, TopicPatterns patterns, Optional<Long> 
                 destination.readToEnd(view -> VerifyRequestPlan.withdrawn(view, call.mirror(), nowMs));
         destination.write(requests);
         return requests.isEmpty() ? "no verification is pending" : "cancelled; the results so far are kept";
+    }
+
+    /** The coordinator confirms the daemons' reports, because operators verify a source that has just been restored. */
+    private Optional<String> lostSource(Destination destination, Duration timeout) {
+        OptionalLong sinceMs = Snapshot.sourceAwaySinceMs(destination, call.mirror());
+        boolean lost = sinceMs.isPresent()
+                && new LiveSource(call)
+                                .survey(destination, patterns, Collections.min(List.of(timeout, CONFIRMATION)))
+                                .result()
+                        instanceof SurveyResult.Unavailable unavailable
+                && unavailable.cause() == SurveyResult.Cause.SOURCE_UNREACHABLE;
+        return lost
+                ? Optional.of("no response from the source since " + Durations.utc(sinceMs.getAsLong()))
+                : Optional.empty();
     }
 
     private VerifyRequestPlan plan(Destination destination) {
@@ -102,11 +127,20 @@ public record VerifyRun(Invocation call, TopicPatterns patterns, Optional<Long> 
                             .filter(VerifiedPartition::isOver)
                             .count();
                     if (done < partitions.size()) {
-                        progress.update(done + " of " + Plural.of(partitions.size(), "partition") + " compared");
+                        progress.update(done + " of " + Plural.of(partitions.size(), "partition") + " compared"
+                                + obstacle(partitions));
                     }
                     return partitions;
                 },
                 partitions -> partitions.stream().allMatch(VerifiedPartition::isOver));
+    }
+
+    private static String obstacle(List<VerifiedPartition> partitions) {
+        return partitions.stream()
+                .filter(one -> !one.isOver() && !one.reason().isEmpty())
+                .findFirst()
+                .map(one -> "; waiting for " + one.topic() + "-" + one.partition() + ": " + one.reason())
+                .orElse("");
     }
 
     private Verifications read(StateView view) {

@@ -65,6 +65,10 @@ public final class FakeCluster {
     public Runnable beforeListingGroups = () -> {};
     public Runnable beforeListingBrokers = () -> {};
     public Runnable beforeNamingCluster = () -> {};
+    /** The result of a probe. */
+    public boolean responds = true;
+    /** Whether its addresses accept connections. */
+    public boolean listens = true;
 
     /** Runs where a command would wait for the next heartbeat of a real cluster. */
     public Runnable insteadOfAwaitingHeartbeats = () -> {};
@@ -237,6 +241,18 @@ public final class FakeCluster {
         @Override
         public Authorizer authorizer() {
             return authorizer;
+        }
+
+        @Override
+        public void requireListening(StateTopicConfig config) {
+            if (!at(config).listens) {
+                throw CliError.UNREACHABLE.with("Connection refused");
+            }
+        }
+
+        @Override
+        public boolean responds(StateTopicConfig config) {
+            return at(config).responds;
         }
 
         private void reach() {

@@ -251,6 +251,23 @@ public final class Samples {
                 new PartitionProgress.Confirmation(partition + 1, FakeCluster.NOW_MS - 1_000, source >= 0));
     }
 
+    /** Returns the report of a partition whose source last responded 95 s ago. */
+    public static PartitionProgress withoutSource(String mirror, String topic, int partition) {
+        return new PartitionProgress(
+                new PartitionId(mirror, id(topic), partition),
+                topic,
+                0,
+                0,
+                1_000,
+                1_000,
+                1_000,
+                95_000,
+                FakeCluster.NOW_MS - 95_000,
+                0,
+                "",
+                0);
+    }
+
     /** Returns a heartbeat of node 9 that reports fenced topics which the state topic has lost. */
     public static StateRecord forgotten(long ageMs, FencedTopic... topics) {
         return new StateRecord(

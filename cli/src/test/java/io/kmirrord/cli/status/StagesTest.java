@@ -19,6 +19,7 @@ import io.kmirrord.statemachine.Memory;
 import io.kmirrord.statemachine.Position;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
+import io.kmirrord.statetopic.PartitionProgress;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +127,28 @@ final class StagesTest {
         stop(east, "west", "failover", 5);
         reverse("orders", "payments");
         assertThat(out(east, "describe west")).contains("failed back");
+        assertThat(west.openings()).isOne();
+    }
+
+    @Test
+    void aSourceThatAnotherMirrorHasLostIsNotContacted() {
+        stop(east, "west", "failover", 5);
+        east.state.seed(
+                new StateRecord(
+                        new RecordKey.Mirror("other", 1, "op-0"),
+                        new RecordValue.Mirror(
+                                Map.of("source.profile", "west"), List.of("bids"), List.of(), "west-id", 2, false, 1)),
+                Samples.desired("other", "bids", Desired.MIRRORING),
+                Samples.state("other", "bids", 0, StateName.MIRRORING, 4));
+        east.topics.put("bids", Samples.facts("bids", 1));
+        PartitionProgress report = Samples.withoutSource("other", "bids", 0);
+        east.progress.put(report.partition(), report);
+
+        assertThat(out(east, "list")).contains("west has not confirmed it");
+        assertThat(west.openings()).isZero();
+
+        east.progress.remove(report.partition());
+        out(east, "list");
         assertThat(west.openings()).isOne();
     }
 

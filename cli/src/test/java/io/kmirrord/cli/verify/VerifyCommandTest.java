@@ -10,16 +10,22 @@ import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.fake.FakeCluster;
 import io.kmirrord.cli.fake.Samples;
+import io.kmirrord.cli.fake.Surveys;
+import io.kmirrord.model.survey.SourceSurvey;
 import io.kmirrord.model.verify.CopyDifference;
 import io.kmirrord.model.verify.VerifyPass;
+import io.kmirrord.model.view.ComparisonCode;
 import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
+import io.kmirrord.model.view.Rejection;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.decision.FailureCode;
+import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.testkit.junit.Golden;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -118,6 +124,56 @@ final class VerifyCommandTest {
         assertThat(cluster.run("verify", "west", "--no-wait").exitCode()).isEqualTo(ExitCode.OK);
         assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS))
                 .hasSize(1);
+    }
+
+    private void reportSourceLost() {
+        Surveys.coordinate(cluster);
+        PartitionProgress report = Samples.withoutSource("west", "orders", 0);
+        cluster.progress.put(report.partition(), report);
+    }
+
+    private static StateRecord rejected(StateRecord request, ComparisonCode code) {
+        return new StateRecord(
+                new RecordKey.RequestOutcome("west", ((RecordKey.Request) request.key()).requestId()),
+                new RecordValue.Outcome(
+                        false, "rejected", 1, FakeCluster.NOW_MS, new Rejection(code.name(), Map.of()).details()));
+    }
+
+    @Test
+    void aLostSourceIsNotAwaitedAndTheRequestStays() {
+        reportSourceLost();
+        cluster.state.react(record -> record.value() instanceof DaemonRequest.SurveyRequest
+                ? List.of(rejected(record, ComparisonCode.UNREACHABLE))
+                : List.of());
+
+        var run = cluster.run("verify", "west");
+
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run.out()).contains("0 of 3 partitions", "no response from the source since 2026-12-01T11:58:25Z");
+        assertThat(cluster.state.view().openRequests("west", FakeCluster.NOW_MS).values())
+                .hasExactlyElementsOfTypes(DaemonRequest.VerifyRequest.class);
+    }
+
+    @Test
+    void aSourceThatHasReturnedSinceTheLastReportIsAwaited() {
+        reportSourceLost();
+        cluster.state.react(record -> Surveys.response(record, new SourceSurvey(Map.of(), FakeCluster.NOW_MS)));
+
+        var run = cluster.run("verify", "west", "--timeout", "50ms");
+
+        assertThat(run.out()).contains("no progress reported yet").doesNotContain("no response from the source");
+    }
+
+    @Test
+    void theProgressNamesWhatADaemonWaitsFor() {
+        VerifyPass hindered = compared(FakeCluster.NOW_MS).hindered("no broker responds");
+        cluster.state.seed(new StateRecord(
+                ended("orders", 0, hindered).key(),
+                new RecordValue.Verification("orders", null, hindered, 0, FakeCluster.NOW_MS)));
+
+        assertThat(cluster.run("verify", "west", "--timeout", "50ms").err())
+                .contains("0 of 3 partitions compared; waiting for orders-0: no broker responds");
+        assertThat(written(cluster, DaemonRequest.SurveyRequest.class)).isEmpty();
     }
 
     @Test

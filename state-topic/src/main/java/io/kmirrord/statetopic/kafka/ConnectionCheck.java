@@ -10,9 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Finds the reason why a cluster does not respond to Kafka's clients. Stateless; blocks for some seconds at most. */
 public final class ConnectionCheck {
+    private static final long RESPONSE_MS = 1_000;
+
     private ConnectionCheck() {}
 
     /**
@@ -51,6 +55,24 @@ public final class ConnectionCheck {
         if (!addresses.isEmpty() && addresses.stream().allMatch(ListenerProbe::refuses)) {
             throw new StateTopicException(Reason.UNREACHABLE, String.join(", ", addresses) + ": Connection refused");
         }
+    }
+
+    /**
+     * Returns whether any address of a cluster reacts within a second. Brokers log the probe as a failed authentication, so it is only for
+     * a cluster that is suspected to be down.
+     */
+    public static boolean responds(StateTopicConfig config) {
+        CompletableFuture<Boolean> first = new CompletableFuture<>();
+        for (String address : BootstrapAddresses.of(config.clientProperties())) {
+            Thread.startVirtualThread(() -> ListenerProbe.resolve(address)
+                    .forEach(one -> Thread.startVirtualThread(() -> {
+                        if (ListenerProbe.reacts(one)) {
+                            first.complete(true);
+                        }
+                    })));
+        }
+        return first.completeOnTimeout(false, RESPONSE_MS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static boolean fits(String spoken, String configured) {

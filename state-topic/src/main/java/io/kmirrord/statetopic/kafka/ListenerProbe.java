@@ -9,12 +9,14 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -65,6 +67,33 @@ public final class ListenerProbe {
             return true;
         } catch (IOException unknown) {
             return false;
+        }
+    }
+
+    /** Returns whether a listener reacts to a request. One with another protocol does so by closing the connection. */
+    static boolean reacts(InetSocketAddress address) {
+        try (Socket socket = connect(address)) {
+            socket.getOutputStream().write(saslHandshake());
+            try {
+                var _ = socket.getInputStream().read();
+                return true;
+            } catch (SocketException reset) {
+                return true;
+            }
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    /** Returns the addresses of a host:port; none if it is invalid or unknown. */
+    static List<InetSocketAddress> resolve(String address) {
+        try {
+            int port = port(address);
+            return Stream.of(InetAddress.getAllByName(host(address)))
+                    .map(one -> new InetSocketAddress(one, port))
+                    .toList();
+        } catch (IOException unknown) {
+            return List.of();
         }
     }
 

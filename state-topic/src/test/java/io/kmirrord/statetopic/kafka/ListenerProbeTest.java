@@ -41,6 +41,18 @@ final class ListenerProbeTest {
         }
     }
 
+    @Test
+    void aClusterRespondsUnlessAllItsAddressesAreSilent() throws IOException {
+        try (Listener up = new Listener(ServerSocketFactory.getDefault(), ILLEGAL_SASL_STATE);
+                ServerSocket neverAccepting = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            String frozen = "127.0.0.1:" + neverAccepting.getLocalPort();
+
+            assertThat(ConnectionCheck.responds(StateTopicConfig.of(frozen + "," + up.address())))
+                    .isTrue();
+            assertThat(ConnectionCheck.responds(StateTopicConfig.of(frozen))).isFalse();
+        }
+    }
+
     /** Responds to each request as a broker's listener does: with the correlation id and an error. */
     private static final class Listener implements AutoCloseable {
         private final ServerSocket server;

@@ -42,4 +42,9 @@ public interface Destinations {
      * @throws io.kmirrord.cli.base.io.CliException UNREACHABLE if the cluster refuses connections
      */
     default void requireListening(StateTopicConfig config) {}
+
+    /** Returns whether a cluster that is suspected to be down reacts within a second. */
+    default boolean responds(StateTopicConfig config) {
+        return true;
+    }
 }

@@ -59,6 +59,11 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
         }
     }
 
+    @Override
+    public boolean responds(StateTopicConfig config) {
+        return ConnectionCheck.responds(config);
+    }
+
     private Destination open(Supplier<CompletableFuture<StateTopic>> open, StateTopicConfig config, Clock clock) {
         var opened = new ArrayDeque<AutoCloseable>();
         try {
@@ -79,6 +84,10 @@ public record KafkaDestinations(Consumer<String> notes) implements Destinations 
 
     private StateTopic await(CompletableFuture<StateTopic> opening, StateTopicConfig config) {
         if (!Parallel.endsWithin(PATIENCE, opening).join()) {
+            // The diagnosis takes seconds for a cluster that only accepts connections, and then finds nothing.
+            if (!responds(config)) {
+                notes.accept("waiting for the cluster at " + config.bootstrapServers());
+            }
             try {
                 ConnectionCheck.explain(config).forEach(problem -> notes.accept("no response yet from " + problem));
             } catch (StateTopicException e) {

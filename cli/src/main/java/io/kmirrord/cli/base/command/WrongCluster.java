@@ -77,7 +77,7 @@ final class WrongCluster implements Destinations {
         if (!Parallel.endsWithin(PATIENCE, ended).join()) {
             // The other clusters can be lost, and must not delay a failover on this one.
             CompletableFuture<Optional<MirrorSearch.Found>> searching = Parallel.start(
-                    "mirrorctl-search", () -> responds(config) || ended.isDone() ? Optional.empty() : search.run());
+                    "mirrorctl-search", () -> isReachable(config) || ended.isDone() ? Optional.empty() : search.run());
             CompletableFuture.anyOf(ended, searching).join();
             found = searching.getNow(Optional.empty());
         }
@@ -99,7 +99,7 @@ final class WrongCluster implements Destinations {
     }
 
     /** Tells a cluster that is slow to open, for example because its state topic is large, from one that is unreachable. */
-    private boolean responds(StateTopicConfig config) {
+    private boolean isReachable(StateTopicConfig config) {
         return Peers.first(call.cluster().name().stream().toList(), PATIENCE, name -> {
                     try (TopicLookup lookup = topics(config)) {
                         return lookup.clusterId();
@@ -128,6 +128,11 @@ final class WrongCluster implements Destinations {
     @Override
     public void requireListening(StateTopicConfig config) {
         call.destinations().requireListening(config);
+    }
+
+    @Override
+    public boolean responds(StateTopicConfig config) {
+        return call.destinations().responds(config);
     }
 
     @Override

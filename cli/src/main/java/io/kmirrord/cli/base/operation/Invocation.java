@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -44,6 +46,8 @@ public record Invocation(
         boolean quiet) {
     /** Exceeds any normal clock skew between hosts. A heartbeat beyond it is from a host without a working clock. */
     private static final long CLOCKS_MS = 3_600_000;
+
+    private static final long UNNOTED_MS = 2_000;
 
     /** Returns the same context for another mirror. */
     public Invocation about(String other) {
@@ -79,6 +83,18 @@ public record Invocation(
     public void noteProgress(String line) {
         if (!quiet) {
             note(line);
+        }
+    }
+
+    /** Runs work that is usually quick, and says what it waits for if it is not. That note comes from another thread. */
+    public <T> T awaiting(String what, Supplier<T> work) {
+        CompletableFuture<Boolean> late =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, UNNOTED_MS, TimeUnit.MILLISECONDS);
+        var _ = late.thenRun(() -> noteProgress("waiting for " + what));
+        try {
+            return work.get();
+        } finally {
+            late.cancel(false);
         }
     }
 

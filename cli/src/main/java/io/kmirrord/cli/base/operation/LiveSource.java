@@ -29,7 +29,7 @@ public record LiveSource(Invocation call) {
     }
 
     /**
-     * Has the coordinator run discovery and read the offsets. Prints nothing. A missing response is a result, not an error.
+     * Has the coordinator run discovery and read the offsets. A missing response is a result, not an error.
      *
      * @param patterns empty: all topics that the mirror has or matches
      * @param timeout for the response
@@ -37,7 +37,11 @@ public record LiveSource(Invocation call) {
     public Response survey(Destination destination, TopicPatterns patterns, Duration timeout) {
         try {
             Optional<SurveyResult.Unavailable> unserved = unserved(destination);
-            return unserved.isPresent() ? new Response(unserved.get()) : request(destination, patterns, timeout);
+            return unserved.isPresent()
+                    ? new Response(unserved.get())
+                    : call.awaiting(
+                            "the source's offsets, from the coordinator of mirror " + call.mirror(),
+                            () -> request(destination, patterns, timeout));
         } catch (CliException e) {
             return new Response(new SurveyResult.Unavailable(
                     SurveyResult.Cause.REJECTED, "the request for the source's offsets failed: " + e.detail()));

@@ -3,12 +3,15 @@ package io.kmirrord.cli.base.operation;
 
 import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.cluster.TopicLookup;
+import io.kmirrord.cli.base.io.CliError;
 import io.kmirrord.cli.base.io.CliException;
+import io.kmirrord.cli.base.io.Durations;
 import io.kmirrord.statetopic.kafka.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -61,6 +64,27 @@ public final class Peers {
             return search(call, names, clusterId, patience, work);
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Spares a command that needs the other cluster of its mirror the timeout, if that cluster is evidently down. Probes it for a second
+     * at most.
+     *
+     * @throws CliException UNREACHABLE
+     */
+    public static void requireRunning(Invocation call, Destination destination, Endpoint peer) {
+        try {
+            OptionalLong awaySinceMs = Snapshot.sourceAwaySinceMs(destination, call.mirror());
+            if (awaySinceMs.isEmpty()) {
+                call.destinations().requireListening(peer.config());
+            } else if (!call.destinations().responds(peer.config())) {
+                throw CliError.UNREACHABLE.with(
+                        "no response from " + peer.config().bootstrapServers() + ", nor to the daemons since "
+                                + Durations.utc(awaySinceMs.getAsLong()));
+            }
+        } catch (CliException e) {
+            throw peer.naming(e);
         }
     }
 

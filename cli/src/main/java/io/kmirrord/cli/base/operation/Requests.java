@@ -13,7 +13,6 @@ import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue.Outcome;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.StateView;
-import io.kmirrord.statetopic.PartitionProgress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,10 +193,7 @@ public record Requests(Invocation call, Destination destination, String mirror, 
         var problem = node == DestinationTopic.NO_LEADER
                 ? "the mirror's partition of the state topic has no leader"
                 : call.heartbeats(destination).problem(node);
-        var awaySinceMs = destination.progressAtHand(mirror, topic -> true).values().stream()
-                .mapToLong(PartitionProgress::sourceAwaySinceMs)
-                .filter(sinceMs -> sinceMs >= 0)
-                .min();
+        var awaySinceMs = Snapshot.sourceAwaySinceMs(destination, mirror);
         if (problem.isEmpty() && awaySinceMs.isPresent()) {
             return CliError.SOURCE_UNREACHABLE.with(
                     mirror,

@@ -8,10 +8,12 @@ import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.facts.Observation;
 import io.kmirrord.cli.base.io.CliException;
 import io.kmirrord.cli.base.report.MirrorReport;
+import io.kmirrord.statetopic.PartitionProgress;
 import io.kmirrord.statetopic.TopicPatterns;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,6 +82,14 @@ public final class Snapshot {
             return new Observation(
                     facts, destination.progressAtHand(facts.mirror(), wanted), heartbeats, unknown, Map.of(), Set.of());
         }
+    }
+
+    /** Returns the earliest time since which a daemon reports a mirror's source unreachable. The source may be back, or reach others. */
+    public static OptionalLong sourceAwaySinceMs(Destination destination, String mirror) {
+        return destination.progressAtHand(mirror, topic -> true).values().stream()
+                .mapToLong(PartitionProgress::sourceAwaySinceMs)
+                .filter(sinceMs -> sinceMs >= 0)
+                .min();
     }
 
     /** With every replica in sync, no setting can put a partition below its minimum. */
