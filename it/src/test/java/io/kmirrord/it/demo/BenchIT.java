@@ -50,6 +50,7 @@ final class BenchIT {
         "idle, 100 topics, '1 mirror, 100 topics, 50 groups, warm'",
         "steady, TLS, 'MirrorMaker 2: destination CPU ÷ direct'",
         "failover, 'defaults|hung', 'hung follower, cold'",
+        "commands, 20 partitions, '`failover`, 20 partitions, cold'",
         "moves, loopback, 'failback, loopback, cold'",
         "failback, '1,000', '1,000 partitions, warm'"
     })

@@ -40,6 +40,7 @@ public final class BenchCommand implements Callable<Integer> {
             MoveTime.NAME,
             FailbackTime.NAME,
             Growth.NAME,
+            CommandTimes.NAME,
             "idle",
             FailoverTime.NAME,
             "lost-source");
@@ -70,7 +71,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--case",
             paramLabel = "TEXT",
             description =
-                    "With --only steady, catch-up, failover, lost-source, moves, failback, idle or growth, run only the cases whose name contains TEXT.")
+                    "With --only steady, catch-up, failover, lost-source, moves, failback, idle, growth or commands, run only the cases whose name contains TEXT.")
     private String cases = "";
 
     @Option(

@@ -20,6 +20,7 @@ final class Benchmarks {
         all.add(new OutageRecovery(OutageRecovery.MEGABYTES_PER_SECOND, OutageRecovery.OUTAGE_SECONDS));
 
         all.add(new IdleDaemon());
+        all.add(new CommandTimes());
         all.add(new SwitchoverPause());
         all.add(new LostSource(LostSource.PARTITIONS, OutageRecovery.OUTAGE_SECONDS));
         all.add(new FailoverTime());

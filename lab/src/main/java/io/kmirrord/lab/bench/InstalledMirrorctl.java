@@ -114,7 +114,7 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
         return seconds(command, environment, timeout.plus(LIMIT), code -> code == ExitCode.OK);
     }
 
-    private List<String> launcher(String... arguments) {
+    List<String> launcher(String... arguments) {
         List<String> command =
                 new ArrayList<>(List.of(home.resolve("bin/mirrorctl").toString()));
         command.addAll(List.of(arguments));
@@ -123,7 +123,12 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
 
     /** Returns the duration of {@link ListTopics} in a JVM with default options and no logging library. */
     double adminSeconds() {
-        String classPath = Stream.of(ListTopics.class, Admin.class, LoggerFactory.class)
+        return clientSeconds(ListTopics.class, bootstrapServers);
+    }
+
+    /** As {@link #adminSeconds}, for another program that needs only Kafka's clients. */
+    double clientSeconds(Class<?> program, String... arguments) {
+        String classPath = Stream.of(program, Admin.class, LoggerFactory.class)
                 .map(type -> Path.of(URI.create(type.getProtectionDomain()
                                 .getCodeSource()
                                 .getLocation()
@@ -131,11 +136,9 @@ public record InstalledMirrorctl(Path home, String bootstrapServers) {
                         .toString())
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return seconds(
-                List.of(java, "-cp", classPath, ListTopics.class.getName(), bootstrapServers),
-                Map.of(),
-                LIMIT,
-                code -> code == ExitCode.OK);
+        List<String> command = new ArrayList<>(List.of(java, "-cp", classPath, program.getName()));
+        command.addAll(List.of(arguments));
+        return seconds(command, Map.of(), LIMIT, code -> code == ExitCode.OK);
     }
 
     /** Returns stdout and stderr of the last command. */

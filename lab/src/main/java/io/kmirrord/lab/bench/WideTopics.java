@@ -25,7 +25,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Many topics with one replica, named {@code wide-N}, whose partitions all get the same number of records. Immutable. */
+/** Many topics with one replica, by default named {@code wide-N}, whose partitions all get the same number of records. Immutable. */
 record WideTopics(List<String> topics, List<TopicPartition> partitions) {
     private static final int TOPICS_PER_REQUEST = 50;
     /** Files and memory maps of a broker apart from those of the measured partitions. */
@@ -33,9 +33,15 @@ record WideTopics(List<String> topics, List<TopicPartition> partitions) {
 
     /** @throws IllegalStateException if a broker on this machine cannot open that many partitions */
     static WideTopics of(int count, int partitionsPerTopic) throws IOException {
+        return of("wide", count, partitionsPerTopic);
+    }
+
+    /** As {@link #of(int, int)}, with the names {@code PREFIX-N}. */
+    static WideTopics of(String prefix, int count, int partitionsPerTopic) throws IOException {
         requireLimits(count * partitionsPerTopic);
-        List<String> topics =
-                IntStream.range(0, count).mapToObj(topic -> "wide-" + topic).toList();
+        List<String> topics = IntStream.range(0, count)
+                .mapToObj(topic -> prefix + "-" + topic)
+                .toList();
         return new WideTopics(
                 topics,
                 topics.stream()
