@@ -95,8 +95,8 @@ public record ConsistentRun(
         }
         Stamp stamp = call.stamp();
         RecordKey.Request key = new RecordKey.Request(mirror(), stamp.operationId());
-        Opening opening =
-                Opening.before(check()).with(plan.gap(), drill ? DesiredStateVerb.DRILL : DesiredStateVerb.FAILOVER);
+        Opening opening = Opening.before(check())
+                .with(plan.gap(), drill ? DesiredStateVerb.DRILL : DesiredStateVerb.FAILOVER, false);
         // The confirmation may have taken a long time, so the coordinator's timeout starts now.
         long expiresMs = requests().expiresMs();
         Plan request =

@@ -3,6 +3,7 @@ package io.kmirrord.cli.failover;
 
 import io.kmirrord.cli.base.cluster.Destination;
 import io.kmirrord.cli.base.facts.Figure;
+import io.kmirrord.cli.base.facts.MirrorSnapshot;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.cli.base.operation.Change;
 import io.kmirrord.cli.base.operation.ChangeMode;
@@ -63,12 +64,13 @@ public record DesiredStateRun(
         if (verb.stops() && consent.isOpen() && !change.dryRun()) {
             confirm(destination, consent, plan.with(sets(destination)), stamp);
         }
+        boolean sourceStays = verb == DesiredStateVerb.STOP && !isSourceLost(destination);
         // After the prompt, during which a topic can start or get its first transaction.
         SetSelection sets = sets(destination);
         // The confirmation may have taken a long time, and the stop time determines which source records count as
         // later.
         Stamp agreed = stamp.at(call.clock().millis());
-        Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap, verb) : null;
+        Opening opening = verb.stops() ? Opening.before(check(destination)).with(gap, verb, sourceStays) : null;
         DesiredStatePlan sized =
                 opening == null ? plan : new DesiredStatePlan(verb, call.mirror(), patterns, opening.gap()).with(sets);
         UnaryOperator<ChangeReport> review = opening == null || verb == DesiredStateVerb.DRILL
@@ -91,6 +93,14 @@ public record DesiredStateRun(
                 carried.run(destination, view -> sized.withDeleted(deleted).decide(view, agreed));
         Optional<SetsReport> preview = setsRun(destination, sized, consent).preview(change.timeout());
         return withNext(preview.isPresent() ? preview.get().addTo(report) : report, destination, sets, preview);
+    }
+
+    /** Only a derived offset gap depends on the probe, and a dry run writes no request. */
+    private boolean isSourceLost(Destination destination) {
+        return !change.dryRun()
+                && gap.chosen(destination.readToEnd(view -> MirrorSnapshot.of(view, call.mirror())))
+                        .isEmpty()
+                && new SourceGuard(call, destination, Set.of()).isLost(Snapshot.wanted(patterns));
     }
 
     private SetSelection sets(Destination destination) {

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Rejects a failover beside a running source, and records for the source which topics it is to close. The evidence comes from the
- * daemons, whose connections are open. For one thread; blocks.
+ * Rejects a failover beside a running source, records for the source which topics it is to close, and tells a stop whether the source is
+ * lost. The evidence comes from the daemons, whose connections are open. For one thread; blocks.
  *
  * @param consents the values of {@code --accept}
  */
@@ -33,6 +33,9 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
 
     /** The longest delay of a failover whose source has just been lost. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** A stop is less urgent, and outwaits the three seconds after which a daemon counts a silent source as lost. */
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(5);
 
     /** Longer than the wait, because the daemons compare it with their own clocks. */
     private static final Duration VALID_FOR = Duration.ofSeconds(10);
@@ -48,13 +51,12 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
      * @throws CliException SOURCE_RUNNING
      */
     public Consent admit(Predicate<String> selected, Consent consent) {
-        long nowMs = call.clock().millis();
-        if (!destination.readToEnd(view -> Releases.isUpgraded(view, nowMs))) {
+        if (!isUpgraded()) {
             return new Consent(consent.yes(), consent.terminal(), true, () -> {});
         }
         boolean accepted = consents.contains(TakeoverPlan.SOURCE_RUNNING);
         TakeoverPlan plan = destination.read(view -> TakeoverPlan.of(view, call.mirror(), selected));
-        Source source = plan.topics().isEmpty() || (accepted && consent.yes()) ? Source.UNKNOWN : probe(plan);
+        Source source = accepted && consent.yes() ? Source.UNKNOWN : probe(plan, PATIENCE);
         boolean needsConsent = plan.needsConsent(source);
         if (needsConsent && !accepted) {
             throw CliError.SOURCE_RUNNING.with(call.mirror(), Plural.of(plan.partitions(), "selected partition"));
@@ -67,7 +69,20 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
         return new Consent(consent.yes(), consent.terminal(), source != Source.RUNNING, record);
     }
 
-    private Source probe(TakeoverPlan plan) {
+    /** Returns whether a daemon finds the source of the selected topics unreachable now. Its last report can be ten seconds old. */
+    boolean isLost(Predicate<String> selected) {
+        Source source = isUpgraded()
+                ? probe(destination.read(view -> TakeoverPlan.of(view, call.mirror(), selected)), STOP_PATIENCE)
+                : Source.UNKNOWN;
+        return source == Source.UNREACHABLE || source == Source.PARTLY_REACHABLE;
+    }
+
+    private boolean isUpgraded() {
+        long nowMs = call.clock().millis();
+        return destination.readToEnd(view -> Releases.isUpgraded(view, nowMs));
+    }
+
+    private Source probe(TakeoverPlan plan, Duration patience) {
         Heartbeats heartbeats = call.heartbeatsAtHand(destination);
         Set<Integer> nodes = new TreeSet<>(heartbeats.byNode().keySet());
         // If this host's clock is wrong, every daemon looks silent.
@@ -86,7 +101,7 @@ public record SourceGuard(Invocation call, Destination destination, Set<String> 
                 nodes,
                 node -> new DaemonRequest.LeaderProbe(node, ids.size() > MOST_NAMED ? List.of() : ids, expiresMs));
         Map<Integer, RecordValue.Outcome> outcomes = requests.await(
-                call.waiter(destination, PATIENCE, "nothing was changed"), keys, _ -> false, Requests.Cleanup.OUTCOME);
+                call.waiter(destination, patience, "nothing was changed"), keys, _ -> false, Requests.Cleanup.OUTCOME);
         return plan.source(outcomes.values(), nodes.size());
     }
 }

@@ -13,6 +13,7 @@ import io.kmirrord.cli.fake.FakeCluster.Run;
 import io.kmirrord.cli.fake.Leaders;
 import io.kmirrord.cli.fake.Samples;
 import io.kmirrord.model.codec.SetsOutcome;
+import io.kmirrord.model.view.DaemonRequest.LeaderProbe;
 import io.kmirrord.model.view.DaemonRequest.ScopedFailover;
 import io.kmirrord.model.view.JournalStart;
 import io.kmirrord.model.view.RecordKey;
@@ -74,6 +75,13 @@ final class EachSetTest {
         cluster.state.also(record ->
                 record.key() instanceof RecordKey.Request key && record.value() instanceof ScopedFailover request
                         ? serve(key, request)
+                        : List.of());
+        // The daemons have no evidence about the source, and say so before the command's wait ends.
+        cluster.state.also(record ->
+                record.key() instanceof RecordKey.Request key && record.value() instanceof LeaderProbe probe
+                        ? List.of(new StateRecord(
+                                new RecordKey.RequestOutcome("west", key.requestId()),
+                                new RecordValue.Outcome(true, "", probe.nodeId(), FakeCluster.NOW_MS, Map.of())))
                         : List.of());
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A failover beside a source that may be running, and what it records for that source. */
@@ -207,7 +208,7 @@ final class SourceRunningTest {
 
     @Test
     void aStopWithdrawsWhatAFailoverThatOpenedNothingHasRecorded() {
-        daemons(Map.of());
+        daemons(Map.of(1, 0, 2, 0));
         StateView view = cluster.state.view();
         view.topics("west")
                 .values()
@@ -215,6 +216,29 @@ final class SourceRunningTest {
                         new Takeover(topic.generation(), Takeover.Verdict.CLOSE, 0, 1, 1).record(topic)));
         run(ExitCode.OK, "stop west --topics users --yes");
         assertThat(verdicts()).containsExactly("orders CLOSE");
+    }
+
+    /** The daemons' reports still show a working source. */
+    @ParameterizedTest
+    @CsvSource({"-1, -1, true", "-1, 2, true", "2, 1, false", "0, 0, false"})
+    void aStopLeavesAnOffsetGapIfADaemonFindsTheSourceLost(int first, int second, boolean gap) {
+        daemons(Map.of(1, first, 2, second));
+        VerbFixture.caughtUp(cluster);
+        run(ExitCode.OK, "stop west --yes --no-wait");
+
+        assertThat(VerbFixture.written(cluster, RecordValue.MirrorTopic.class))
+                .hasSize(2)
+                .allMatch(topic -> (topic.offsetGap() > 0) == gap);
+        assertThat(verdicts()).isEmpty();
+    }
+
+    @Test
+    void aStopSendsNoProbeInADryRunOrWithAChosenGap() {
+        daemons(Map.of(1, -1, 2, -1));
+        run(ExitCode.OK, "stop west --dry-run");
+        run(ExitCode.OK, "stop west --yes --offset-gap 0");
+
+        assertThat(VerbFixture.written(cluster, LeaderProbe.class)).isEmpty();
     }
 
     @Test

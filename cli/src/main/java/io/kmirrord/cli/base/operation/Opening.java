@@ -77,14 +77,18 @@ public record Opening(
                 Set.of());
     }
 
-    /** Returns a copy for a stop that can have an offset gap. Deriving its size can take some seconds, but cannot fail. */
-    public Opening with(OffsetGapPlan requested, DesiredStateVerb verb) {
+    /**
+     * Returns a copy for a stop that can have an offset gap. Deriving its size can take some seconds, but cannot fail.
+     *
+     * @param sourceStays see {@link GapSizes#sourceStays}
+     */
+    public Opening with(OffsetGapPlan requested, DesiredStateVerb verb, boolean sourceStays) {
         OffsetGapPlan sized = requested.chosen(before).isPresent()
                 ? requested
                 : requested.with(new GapSizes(
                         check.destination().progressAtHand(check.mirror(), check.selected()),
                         check.call().clock().millis(),
-                        verb == DesiredStateVerb.STOP));
+                        sourceStays));
         Set<String> opened = new HashSet<>();
         if (verb == DesiredStateVerb.FAILOVER) {
             opened.addAll(before.drilled());

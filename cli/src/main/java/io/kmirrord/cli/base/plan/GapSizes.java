@@ -23,7 +23,8 @@ import java.util.UUID;
  * whereas a large one only slows down readers that count offsets, such as Spark. Pure.
  *
  * @param reports the daemons' last ones
- * @param sourceStays whether the applications are expected to stay on the source as long as it responds, as for {@code stop}
+ * @param sourceStays whether the applications are expected to stay on the source as long as the reports show that it responds, as
+ *     for a {@code stop} whose probe has not found it lost
  */
 public record GapSizes(Map<PartitionId, PartitionProgress> reports, long nowMs, boolean sourceStays) {
     /** Gives every topic the size for an unknown rate. */

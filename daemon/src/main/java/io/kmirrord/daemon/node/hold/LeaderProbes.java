@@ -148,7 +148,8 @@ public final class LeaderProbes implements StateTopic.Listener, AutoCloseable {
             if (metadata.state() == Future.State.FAILED && isRejection(metadata.exceptionNow())) {
                 return outcome(true, "no evidence", 0);
             }
-            boolean lost = metadata.state() == Future.State.FAILED
+            // That includes the cancellation of a request to a silent source.
+            boolean lost = metadata.isCompletedExceptionally()
                     || led.stream().anyMatch(status -> status.sourceAwaySinceMs() >= 0);
             return lost && led.stream().noneMatch(status -> status.sourceConfirmedMs() > arrivedMs)
                     ? outcome(false, "the source is unreachable", 0)
