@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Reads from a cluster's state and history how the replication of each topic has ended. Pure; to be called on the view's thread. */
@@ -29,14 +30,19 @@ public final class MirroredTopics {
     private final RecordValue.Mirror definition;
 
     /** The oldest first. */
-    private final List<Failover> failovers;
+    private final List<Move> failovers;
 
     /** By topic id and partition. */
     private final Map<UUID, Map<Integer, Recorded>> states = new HashMap<>();
 
-    private record Failover(Operation operation, Set<String> topics) {
-        boolean includes(DesiredTopic topic) {
-            return operation.atMs() >= topic.generation() && names(topic);
+    private record Move(Operation operation, Set<String> topics) {
+        /** A generation is the time of its start. */
+        boolean includes(DesiredTopic topic, long generation) {
+            return operation.atMs() >= generation && names(topic);
+        }
+
+        boolean isFailover() {
+            return ending(operation).equals(Optional.of(Ending.FAILOVER));
         }
 
         boolean names(DesiredTopic topic) {
@@ -54,12 +60,32 @@ public final class MirroredTopics {
                                 .put(id.partition(), state));
             }
         }
-        this.failovers = view.operations(mirror).entrySet().stream()
-                .filter(one -> ending(one.getValue()).equals(Optional.of(Ending.FAILOVER)) && !isRejected(one.getKey()))
-                .map(one ->
-                        new Failover(one.getValue(), Set.copyOf(one.getValue().topics())))
+        this.failovers = moves(view, mirror).stream().filter(Move::isFailover).toList();
+    }
+
+    /** Returns the failovers, promotions and switchovers of the history, the oldest first. */
+    private static List<Move> moves(StateView view, String mirror) {
+        return view.operations(mirror).entrySet().stream()
+                .filter(one -> isMove(view, one.getKey(), one.getValue()))
+                .map(one -> new Move(one.getValue(), Set.copyOf(one.getValue().topics())))
                 .sorted(Comparator.comparingLong(one -> one.operation().atMs()))
                 .toList();
+    }
+
+    /**
+     * Returns the test of whether a move has ended a topic's mirroring in an earlier generation or since. The history outlasts the
+     * desired states of that generation, but has the operator's clock. Only a failover also records the generation.
+     */
+    public static BiPredicate<DesiredTopic, Long> movedSince(StateView view, String mirror) {
+        List<Move> moves = moves(view, mirror);
+        return (topic, generation) -> {
+            boolean takenOver = Takeover.last(view, topic)
+                    .filter(one -> one.generation() >= generation)
+                    .isPresent();
+            return moves.stream()
+                    .anyMatch(move ->
+                            move.includes(topic, generation) || (takenOver && move.isFailover() && move.names(topic)));
+        };
     }
 
     /** Returns the topics of a mirror in order, except stopped ones that another mirror of this cluster has started since. */
@@ -87,7 +113,8 @@ public final class MirroredTopics {
                                 && reader.stop(topic)
                                         .filter(MirroredTopics::isPlainStop)
                                         .isPresent()
-                                && reader.failovers.stream().noneMatch(failover -> failover.includes(topic))))
+                                && reader.failovers.stream()
+                                        .noneMatch(failover -> failover.includes(topic, topic.generation()))))
                 .map(DesiredTopic::topic)
                 .collect(Collectors.toSet());
     }
@@ -140,7 +167,7 @@ public final class MirroredTopics {
         Optional<Operation> stop = stop(topic)
                 .or(() -> failovers.reversed().stream()
                         .filter(failover -> takenOver && failover.names(topic))
-                        .map(Failover::operation)
+                        .map(Move::operation)
                         .findFirst());
         return new MirroredTopic(
                 definition,
@@ -165,8 +192,8 @@ public final class MirroredTopics {
                 .filter(operation -> ending(operation).isPresent())
                 .findFirst()
                 .or(() -> failovers.stream()
-                        .filter(failover -> failover.includes(topic))
-                        .map(Failover::operation)
+                        .filter(failover -> failover.includes(topic, topic.generation()))
+                        .map(Move::operation)
                         .findFirst());
     }
 
@@ -180,10 +207,17 @@ public final class MirroredTopics {
         });
     }
 
-    private boolean isRejected(RecordKey.Operation key) {
-        return view.get(new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
-                .flatMap(outcome -> RejectedOperation.of(((RecordValue.Outcome) outcome).details()))
-                .isPresent();
+    private static boolean isMove(StateView view, RecordKey.Operation key, Operation operation) {
+        Optional<RecordValue.Outcome> outcome = view.get(
+                        new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
+                .map(RecordValue.Outcome.class::cast);
+        return switch (ending(operation).orElse(Ending.NONE)) {
+            // Its entry precedes the checks.
+            case PROMOTION -> outcome.filter(RecordValue.Outcome::done).isPresent();
+            case FAILOVER, SWITCHOVER ->
+                outcome.flatMap(one -> RejectedOperation.of(one.details())).isEmpty();
+            case NONE, STOP, DRILL -> false;
+        };
     }
 
     /** The state of an earlier generation can be that of a partition which no longer exists. */

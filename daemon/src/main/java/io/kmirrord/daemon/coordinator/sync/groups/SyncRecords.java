@@ -2,16 +2,15 @@
 package io.kmirrord.daemon.coordinator.sync.groups;
 
 import io.kmirrord.daemon.coordinator.sync.groups.GroupType.Synced;
+import io.kmirrord.model.stage.MirroredTopics;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
-import io.kmirrord.model.view.RejectedOperation;
 import io.kmirrord.model.view.StateView;
-import io.kmirrord.model.view.StoredVerb;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * A mirror's records of one type of group sync. A drill or a plain stop moves no application, so a generation starts with the local groups
@@ -29,6 +28,7 @@ record SyncRecords(Map<String, RecordValue.GroupSync> current, List<RecordKey> o
         Map<String, StateView.DesiredTopic> topics = view.topics(mirror);
         long since =
                 view.mirror(mirror).map(RecordValue.Mirror::sinceGeneration).orElse(0L);
+        BiPredicate<StateView.DesiredTopic, Long> moved = MirroredTopics.movedSince(view, mirror);
         SyncRecords records = new SyncRecords(new HashMap<>(), new ArrayList<>());
         all.forEach((key, sync) -> {
             StateView.DesiredTopic topic = topics.get(key.topic());
@@ -39,7 +39,7 @@ record SyncRecords(Map<String, RecordValue.GroupSync> current, List<RecordKey> o
                     && key.generation() >= since
                     && key.generation() < topic.generation()
                     && key.generation() == newest.getOrDefault(key.topic(), -1L)
-                    && !hasMoved(view, mirror, key)) {
+                    && !moved.test(topic, key.generation())) {
                 records.current.put(
                         key.topic(),
                         new RecordValue.GroupSync(
@@ -57,31 +57,5 @@ record SyncRecords(Map<String, RecordValue.GroupSync> current, List<RecordKey> o
             }
         });
         return records;
-    }
-
-    /** Reads the history, which outlasts the desired states of an earlier generation. A generation is the time of its start. */
-    private static boolean hasMoved(StateView view, String mirror, Synced since) {
-        return view.operations(mirror).entrySet().stream().anyMatch(entry -> {
-            RecordValue.Operation operation = entry.getValue();
-            return operation.atMs() >= since.generation()
-                    && (operation.topics().contains(since.topic()) || operation.omittedTopics() > 0)
-                    && isMove(view, entry.getKey(), operation.verb());
-        });
-    }
-
-    private static boolean isMove(StateView view, RecordKey.Operation key, String verb) {
-        Optional<RecordValue.Outcome> outcome = view.get(
-                        new RecordKey.OperationOutcome(key.mirror(), key.operationId()))
-                .map(RecordValue.Outcome.class::cast);
-        return StoredVerb.of(verb)
-                .filter(known -> switch (known) {
-                    // Its entry precedes the checks, which a local group fails.
-                    case PROMOTE -> outcome.filter(RecordValue.Outcome::done).isPresent();
-                    case SWITCHOVER, FAILOVER, CONSISTENT_FAILOVER ->
-                        outcome.flatMap(one -> RejectedOperation.of(one.details()))
-                                .isEmpty();
-                    case START, SYNC, STOP, DELETE, END_DRILL, CONSISTENT_DRILL -> false;
-                })
-                .isPresent();
     }
 }

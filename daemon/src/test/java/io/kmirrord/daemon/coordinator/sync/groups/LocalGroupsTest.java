@@ -13,6 +13,7 @@ import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.RejectedOperation;
 import io.kmirrord.model.view.Skipped;
+import io.kmirrord.model.view.Takeover;
 import io.kmirrord.statemachine.Desired;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.testkit.mirror.StateValues;
@@ -170,6 +171,21 @@ final class LocalGroupsTest {
         operation("failover", topic, atMs, "done");
         site.generation(8);
         assertLocalAt(20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, done, false", "6, done, true", "7, rejected, true"})
+    void theTakeoverIdentifiesAFailoverWhoseOperatorsClockIsBehind(long generation, String result, boolean stays) {
+        useOnTheDestination();
+        operation("failover", "a", 1, result);
+        site.topic.put(new RecordKey.Takeover("m", "a"), new Takeover(generation, Takeover.Verdict.CLOSE, 0, 1, 1));
+        site.generation(8);
+
+        if (stays) {
+            assertLocalAt(20);
+        } else {
+            assertSynced();
+        }
     }
 
     @Test
