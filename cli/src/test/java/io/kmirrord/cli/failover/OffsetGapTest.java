@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class OffsetGapTest {
     private static final long LMO = 100;
@@ -173,7 +175,7 @@ final class OffsetGapTest {
         stopsWith(LMO, 0);
         run(ExitCode.OK, "stop", "--yes");
         assertThat(run(ExitCode.OK, "stop", "--yes")).doesNotContain("offset gap");
-        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("stopped earlier without an offset gap: users");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("than it would get now: users");
         assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("offset gap");
     }
 
@@ -182,10 +184,10 @@ final class OffsetGapTest {
         unsetWithRate(1);
         stopsWith(LMO + 1_000_000, 1_000_000);
         run(ExitCode.OK, "failover", "--drill --yes");
-        assertThat(run(ExitCode.OK, "failover", "--dry-run")).doesNotContain("may have passed");
+        assertThat(run(ExitCode.OK, "failover", "--dry-run")).doesNotContain("stopped earlier");
         reportRate(5_000);
-        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("the source may have passed: users");
-        assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("may have passed");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).contains("than it would get now: users");
+        assertThat(run(ExitCode.OK, "failover", "--yes")).doesNotContain("stopped earlier");
     }
 
     @Test
@@ -253,11 +255,20 @@ final class OffsetGapTest {
     void aTopicThatMovedEarlierWithoutAGapIsNamed() {
         FakeCluster.Run run = failOverWithOpenOrders(0);
         assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
-        assertThat(run.out()).contains("stopped earlier without an offset gap: orders");
+        assertThat(run.out()).contains("than it would get now: orders");
     }
 
     @Test
     void aTopicThatMovedEarlierKeepsItsSmallerGap() {
-        assertThat(failOverWithOpenOrders(1_000).exitCode()).isEqualTo(ExitCode.OK);
+        FakeCluster.Run run = failOverWithOpenOrders(1_000);
+
+        assertThat(run.exitCode()).isEqualTo(ExitCode.OK);
+        assertThat(run.out()).contains("than it would get now: orders");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {OffsetGaps.LOSSLESS, 5_000})
+    void aTopicThatMovedEarlierWithoutLossOrWithEnoughOfAGapIsNotNamed(long gap) {
+        assertThat(failOverWithOpenOrders(gap).out()).doesNotContain("than it would get now");
     }
 }

@@ -8,8 +8,8 @@ import io.kmirrord.cli.base.progress.GoalStatus;
 import io.kmirrord.cli.base.progress.PartitionResult;
 import io.kmirrord.cli.base.report.ChangeReport;
 import io.kmirrord.model.assessment.PartitionEvidence;
-import io.kmirrord.model.settings.StreamsTopics;
 import io.kmirrord.model.view.StateView.DesiredTopic;
+import io.kmirrord.statemachine.OffsetGaps;
 import io.kmirrord.statemachine.Recorded;
 import io.kmirrord.statemachine.StateName;
 import io.kmirrord.statemachine.Touch;
@@ -25,16 +25,11 @@ import java.util.function.Predicate;
  * Compares the requested offset gaps with those that the partitions have. Pure.
  *
  * @param requested by topic; only topics with a gap
- * @param earlier selected topics that another command has opened without a gap, although this one would leave one
- * @param outgrown selected topics whose gap is from an earlier stop or drill, and smaller than this command would leave
+ * @param earlier selected topics that keep a smaller gap from another command than this one would leave
  * @param chosen whether the operator chose the size. A derived one is only an estimate, so any gap that is large enough will do
  */
 record OffsetGapReview(
-        Map<String, Long> requested,
-        List<String> earlier,
-        List<String> outgrown,
-        boolean chosen,
-        List<PartitionEvidence> partitions) {
+        Map<String, Long> requested, List<String> earlier, boolean chosen, List<PartitionEvidence> partitions) {
     /** Key among the details. */
     private static final String KEY = "offset gap";
 
@@ -57,7 +52,7 @@ record OffsetGapReview(
             List<PartitionEvidence> partitions) {
         Map<String, Long> requested = new HashMap<>();
         List<String> earlier = new ArrayList<>();
-        List<String> outgrown = new ArrayList<>();
+
         Optional<Long> chosen = gap.chosen(before);
         for (DesiredTopic topic : before.topics().values()) {
             String name = topic.topic();
@@ -67,25 +62,20 @@ record OffsetGapReview(
             boolean drilled = before.drilled().contains(name);
             long size =
                     drilled || own.contains(name) || !OffsetGapPlan.isOpen(before, topic) ? gap.of(before, topic) : 0;
-            // The source can have received records since, but an open topic cannot get a larger gap.
-            boolean tooSmall = activated.contains(name) && gap.isOutgrown(before, topic);
-            if (tooSmall && topic.desired().offsetGap() > 0) {
-                outgrown.add(name);
+            if (drilled && size == 0) {
+                size = chosen.orElse(0L);
             }
             if (size > 0) {
                 requested.put(name, size);
-            } else if (topic.desired().offsetGap() == 0 && chosen.orElse(0L) > 0) {
-                if (drilled) {
-                    requested.put(name, chosen.orElseThrow());
-                } else {
-                    earlier.add(name);
-                }
-            } else if ((tooSmall && topic.desired().offsetGap() == 0)
-                    || (drilled && chosen.isEmpty() && !StreamsTopics.isInternal(name))) {
+            }
+            // A derived size grows with time, so it is compared only when the applications move.
+            long wanted = chosen.orElseGet(() -> activated.contains(name) ? gap.derived(before, topic) : 0);
+            long kept = size > 0 ? size : topic.desired().offsetGap();
+            if (kept != OffsetGaps.LOSSLESS && kept < wanted) {
                 earlier.add(name);
             }
         }
-        return new OffsetGapReview(requested, earlier, outgrown, chosen.isPresent(), partitions);
+        return new OffsetGapReview(requested, earlier, chosen.isPresent(), partitions);
     }
 
     private List<String> notes(String text, List<String> names) {
@@ -94,11 +84,8 @@ record OffsetGapReview(
             notes.add(text + Texts.some(names));
         }
         if (!earlier.isEmpty()) {
-            notes.add("warning: stopped earlier without an offset gap: " + Texts.some(earlier));
-        }
-        if (!outgrown.isEmpty()) {
-            notes.add("warning: stopped earlier with an offset gap that the source may have passed: "
-                    + Texts.some(outgrown));
+            notes.add("warning: stopped earlier with no offset gap, or a smaller one than it would get now: "
+                    + Texts.some(earlier));
         }
         return notes;
     }

@@ -51,15 +51,12 @@ public record OffsetGapPlan(Optional<Long> flag, GapSizes sizes, long confirmedL
         // The applications may have continued on the source after a promotion that has not finished.
         boolean keeps = topic.state() == Desired.STOPPED
                 && (topic.desired().offsetGap() != OffsetGaps.LOSSLESS || isOpen(facts, topic));
-        return keeps
-                ? flag.orElse(topic.desired().offsetGap())
-                : chosen(facts).orElseGet(() -> sizes.of(facts, topic, confirmedLoss));
+        return keeps ? flag.orElse(topic.desired().offsetGap()) : chosen(facts).orElseGet(() -> derived(facts, topic));
     }
 
-    /** Returns whether a stopped topic has a smaller gap than the one that would be derived now. */
-    public boolean isOutgrown(MirrorSnapshot facts, DesiredTopic topic) {
-        return chosen(facts).isEmpty()
-                && sizes.of(facts, topic, 0) > topic.desired().offsetGap();
+    /** Returns the size that a topic would get now if none was chosen. */
+    public long derived(MirrorSnapshot facts, DesiredTopic topic) {
+        return sizes.of(facts, topic, confirmedLoss);
     }
 
     /** Returns the flag, or else the setting; empty if the size is derived. No other setting needs to be valid. */
