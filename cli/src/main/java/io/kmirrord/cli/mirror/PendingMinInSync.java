@@ -77,8 +77,10 @@ record PendingMinInSync(Invocation call, Destination destination, Map<String, De
                 .sorted(Comparator.comparingLong(sync -> sync.getKey().generation()))
                 .forEachOrdered(sync -> targets.put(
                         sync.getKey().topic(),
-                        sync.getValue().origins().minInSync().source()));
-        targets.replaceAll((name, source) -> Math.min(source, replicas(view, name) - 1));
+                        sync.getValue()
+                                .origins()
+                                .minInSync()
+                                .capped(replicas(view, sync.getKey().topic()))));
         targets.values().removeIf(target -> target <= 1);
         return Map.copyOf(targets);
     }

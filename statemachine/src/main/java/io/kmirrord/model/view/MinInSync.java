@@ -14,6 +14,11 @@ public record MinInSync(int source, int applied, boolean home, int foreign) {
     /** The value for records of earlier releases. */
     public static final MinInSync NONE = new MinInSync(0, 0, false, 0);
 
+    /** Returns the source's value, lowered so that a partition with this many replicas accepts writes without one of them. */
+    public int capped(int replicas) {
+        return Math.min(source, replicas - 1);
+    }
+
     public MinInSync with(int newSource, int newApplied) {
         return new MinInSync(newSource, newApplied, home, foreign);
     }

@@ -40,12 +40,12 @@ public final class MinInSyncRules {
     }
 
     /**
-     * Returns the value to set on an open topic, or 0 if the topic keeps its value. It must still accept writes without one replica.
+     * Returns the value to set on an open topic, or 0 if the topic keeps its value.
      *
      * @param replicas the lowest number among its partitions
      */
     public static int target(MinInSync stored, TopicConfigs here, int replicas) {
-        int capped = Math.min(stored.source(), replicas - 1);
+        int capped = stored.capped(replicas);
         boolean explicit = here.own().containsKey(KEY) && !isApplied(stored, here);
         return explicit || capped <= number(here.effective(KEY)) ? 0 : capped;
     }
