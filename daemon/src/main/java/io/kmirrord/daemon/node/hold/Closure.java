@@ -41,7 +41,7 @@ sealed interface Closure {
             return new Keep();
         }
         Takeover takeover = peer.takeover();
-        if (hold != null && isAbortedByForce(hold, peer)) {
+        if (hold != null && hold.isForcedAbort() && hold.destination().equals(peer.destination())) {
             // The operator has opened this cluster without the peer. The first sight of the peer settles which
             // failover preceded that, and only a later one closes the topic.
             long attempt = Math.max(hold.attempt(), takeover == null ? 0 : takeover.atMs());
@@ -71,13 +71,6 @@ sealed interface Closure {
         // A higher attempt was made after this cluster had learned of the failover and stayed open, or is another
         // standby's failover.
         return takenOver ? new Warn() : new Keep();
-    }
-
-    /** Only {@code switchover --abort --force} leaves a hold that names a destination and has no expiry. */
-    private static boolean isAbortedByForce(Hold hold, PeerTopic peer) {
-        return hold.step() == Hold.Step.RELEASED
-                && hold.expiresMs() == 0
-                && hold.destination().equals(peer.destination());
     }
 
     /** Returns whether a released hold is that of this failover. The operator has then opened the topic, and repeating the failover does not close it. */

@@ -49,6 +49,11 @@ public record Hold(long attempt, Step step, long expiresMs, String mirror, Strin
         return expiresMs == Long.MAX_VALUE;
     }
 
+    /** Returns whether {@code switchover --abort --force} left it: no other release names a destination and has no expiry. */
+    public boolean isForcedAbort() {
+        return step == Step.RELEASED && expiresMs == 0 && !destination.isEmpty();
+    }
+
     /** Returns the same attempt at another step. */
     public Hold at(Step next) {
         return new Hold(attempt, next, expiresMs, mirror, destination);
