@@ -93,9 +93,9 @@ public record Planner(
     private String missing(int partition, Tail tail) {
         return tail.from() == tail.logStart()
                 ? deleted(partition) + ", which show what its transactions committed" + purgeAdvice(partition)
-                : "the source compacted records of partition "
-                        + history.partitions().get(partition) + " below offset " + tail.from()
-                        + " before they were replicated";
+                : "partition " + history.partitions().get(partition) + " has no records just below offset "
+                        + tail.from()
+                        + ": a failover left an offset gap, or the source compacted them before they were replicated";
     }
 
     /** Describes the records below a partition's log start offset. */

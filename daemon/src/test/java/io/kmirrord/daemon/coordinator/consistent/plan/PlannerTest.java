@@ -106,7 +106,9 @@ class PlannerTest {
         example.rounds(2);
         example.gaps.put(REPARTITION, 1L);
 
-        example.assertRefused("the source compacted records of partition app-repartition-0 below offset 1", false);
+        example.assertRefused(
+                "app-repartition-0 has no records just below offset 1: a failover left an offset gap, or the source compacted",
+                false);
         example.logStarts.put(REPARTITION, 1L);
         example.assertRefused("raise repartition.purge.interval.ms", false);
         example.logStarts.clear();
