@@ -50,7 +50,8 @@ final class FakeSession implements FetchSession {
     @Override
     public CompletableFuture<FetchResult> fetch(
             Collection<FetchPosition> changed, Collection<TopicIdPartition> removed) {
-        synchronized (source) {
+        CompletableFuture<FetchResult> future = new CompletableFuture<>();
+        source.change(() -> {
             if (waiting != null) {
                 throw new IllegalStateException("the last fetch has not completed yet");
             }
@@ -68,27 +69,26 @@ final class FakeSession implements FetchSession {
                 positions.remove(position.partition());
                 positions.put(position.partition(), position);
             });
-            CompletableFuture<FetchResult> future = new CompletableFuture<>();
             if (source.takeFailure()) {
                 future.completeExceptionally(new WireException(Errors.NETWORK_EXCEPTION, "broken off"));
-                return future;
+                return;
             }
             waiting = future;
             wake();
             if (!holds && !source.stalled) {
                 expire();
             }
-            return future;
-        }
+        });
+        return future;
     }
 
     /** Fails the request in flight, if failures are due. */
     void breakOff() {
-        synchronized (source) {
+        source.change(() -> {
             if (waiting != null && source.takeFailure()) {
                 close();
             }
-        }
+        });
     }
 
     Set<TopicIdPartition> asked() {
@@ -97,7 +97,7 @@ final class FakeSession implements FetchSession {
 
     /** Completes the pending request if there is anything to report. */
     void wake() {
-        synchronized (source) {
+        source.change(() -> {
             CompletableFuture<FetchResult> open = waiting;
             if (open == null || source.stalled) {
                 return;
@@ -106,14 +106,14 @@ final class FakeSession implements FetchSession {
             positions.values().forEach(position -> answer(position, answers));
             if (!answers.isEmpty()) {
                 waiting = null;
-                open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
+                complete(open, new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
             }
-        }
+        });
     }
 
     /** Times out the pending request, and responds with the partitions whose end offset has changed. */
     void expire() {
-        synchronized (source) {
+        source.change(() -> {
             CompletableFuture<FetchResult> open = waiting;
             if (open == null) {
                 return;
@@ -127,19 +127,23 @@ final class FakeSession implements FetchSession {
                 }
             });
             waiting = null;
-            open.complete(new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
-        }
+            complete(open, new Result(List.copyOf(answers), source.roundTripNanos, false, connection));
+        });
     }
 
     /** Responds to the pending request as a broker does when the client exceeds its quota. */
     void throttle() {
-        synchronized (source) {
+        source.change(() -> {
             CompletableFuture<FetchResult> open = waiting;
             waiting = null;
             if (open != null) {
-                open.complete(new Result(List.of(), source.roundTripNanos, true, connection));
+                complete(open, new Result(List.of(), source.roundTripNanos, true, connection));
             }
-        }
+        });
+    }
+
+    private void complete(CompletableFuture<FetchResult> open, Result result) {
+        source.due.add(() -> open.complete(result));
     }
 
     private void answer(FetchPosition position, List<FetchedPartition> answers) {
@@ -183,13 +187,13 @@ final class FakeSession implements FetchSession {
 
     @Override
     public void close() {
-        synchronized (source) {
+        source.change(() -> {
             CompletableFuture<FetchResult> open = waiting;
             waiting = null;
             if (open != null) {
-                open.completeExceptionally(new WireException(Errors.NETWORK_EXCEPTION, "closed"));
+                source.due.add(() -> open.completeExceptionally(new WireException(Errors.NETWORK_EXCEPTION, "closed")));
             }
-        }
+        });
     }
 
     private record Result(List<FetchedPartition> partitions, long nanos, boolean throttled, BrokerConnection connection)

@@ -43,6 +43,8 @@ public final class FakeSource implements WireClient {
     final Map<Integer, Errors> rejectedEpochs = new HashMap<>();
     final List<FakeSession> sessions = new ArrayList<>();
     final List<Fetch> fetches = new ArrayList<>();
+    /** The completions of the running {@link #change}. */
+    final List<Runnable> due = new ArrayList<>();
     /** Slices handed out and not closed. */
     final AtomicInteger open = new AtomicInteger();
 
@@ -81,6 +83,21 @@ public final class FakeSource implements WireClient {
     /** A fetch request, with the numbers of partitions that it added to its session and removed from it. */
     public record Fetch(int added, int removed, int maxBytes) {}
 
+    /** Runs an action under the lock, and its completions afterwards, because their callbacks take the locks of the code under test. */
+    void change(Runnable action) {
+        if (Thread.holdsLock(this)) {
+            action.run();
+            return;
+        }
+        List<Runnable> completions;
+        synchronized (this) {
+            action.run();
+            completions = List.copyOf(due);
+            due.clear();
+        }
+        completions.forEach(Runnable::run);
+    }
+
     /** Returns the fetch requests since the last call. */
     public synchronized List<Fetch> takeFetches() {
         List<Fetch> taken = List.copyOf(fetches);
@@ -88,23 +105,29 @@ public final class FakeSource implements WireClient {
         return taken;
     }
 
-    public synchronized void append(TopicPartition partition, FakeBatch batch) {
-        logs.computeIfAbsent(partition, key -> new ArrayList<>()).add(batch);
-        sessions.forEach(FakeSession::wake);
+    public void append(TopicPartition partition, FakeBatch batch) {
+        change(() -> {
+            logs.computeIfAbsent(partition, key -> new ArrayList<>()).add(batch);
+            sessions.forEach(FakeSession::wake);
+        });
     }
 
     /** Replaces a topic's log between two requests, without completing any pending request. */
-    public synchronized void recreate(TopicPartition partition, List<FakeBatch> log) {
-        starts.remove(partition);
-        logs.put(partition, new ArrayList<>(log));
-        sessions.forEach(FakeSession::wake);
+    public void recreate(TopicPartition partition, List<FakeBatch> log) {
+        change(() -> {
+            starts.remove(partition);
+            logs.put(partition, new ArrayList<>(log));
+            sessions.forEach(FakeSession::wake);
+        });
     }
 
     /** Restarts the broker with another log, faster than a client reconnects: only the open fetches fail. */
-    public synchronized void restore(TopicPartition partition, List<FakeBatch> log) {
-        restarts.incrementAndGet();
-        logs.put(partition, new ArrayList<>(log));
-        List.copyOf(sessions).forEach(FakeSession::close);
+    public void restore(TopicPartition partition, List<FakeBatch> log) {
+        change(() -> {
+            restarts.incrementAndGet();
+            logs.put(partition, new ArrayList<>(log));
+            List.copyOf(sessions).forEach(FakeSession::close);
+        });
     }
 
     public synchronized void logStart(TopicPartition partition, long offset) {
@@ -116,9 +139,11 @@ public final class FakeSource implements WireClient {
     }
 
     /** Denies further fetches below an offset, as if the permission was revoked after the later offsets were fetched. */
-    public synchronized void denyBelow(TopicPartition partition, long offset) {
-        denied.put(partition, offset);
-        sessions.forEach(FakeSession::wake);
+    public void denyBelow(TopicPartition partition, long offset) {
+        change(() -> {
+            denied.put(partition, offset);
+            sessions.forEach(FakeSession::wake);
+        });
     }
 
     /** Sets the error of fetches with a current leader epoch from now on. */
@@ -166,13 +191,13 @@ public final class FakeSource implements WireClient {
     }
 
     /** Ends the wait of all open fetches, as after fetch.max.wait.ms without data. */
-    public synchronized void expire() {
-        List.copyOf(sessions).forEach(FakeSession::expire);
+    public void expire() {
+        change(() -> List.copyOf(sessions).forEach(FakeSession::expire));
     }
 
     /** The open fetches get an empty response, as from a broker whose quota is exceeded. */
-    public synchronized void throttle() {
-        sessions.forEach(FakeSession::throttle);
+    public void throttle() {
+        change(() -> sessions.forEach(FakeSession::throttle));
     }
 
     /** Lets new sessions apply the options that they are opened with, so that a fetch without minimum bytes does not wait. */
@@ -186,9 +211,11 @@ public final class FakeSource implements WireClient {
     }
 
     /** The next fetches of all sessions fail. */
-    public synchronized void failNext(int fetches) {
-        failing = fetches;
-        sessions.forEach(FakeSession::breakOff);
+    public void failNext(int fetches) {
+        change(() -> {
+            failing = fetches;
+            sessions.forEach(FakeSession::breakOff);
+        });
     }
 
     synchronized boolean takeFailure() {
@@ -307,9 +334,11 @@ public final class FakeSource implements WireClient {
         holdsLookups = true;
     }
 
-    public synchronized void releaseLookups() {
-        holdsLookups = false;
-        Map.copyOf(heldLookups).forEach(CompletableFuture::complete);
+    public void releaseLookups() {
+        change(() -> {
+            holdsLookups = false;
+            heldLookups.forEach((lookup, ends) -> due.add(() -> lookup.complete(ends)));
+        });
     }
 
     /** Returns the number of epoch lookups so far. */
@@ -408,9 +437,9 @@ public final class FakeSource implements WireClient {
     }
 
     /** Ends the wait of only those requests that include a partition. */
-    public synchronized void expireFetchesOf(TopicIdPartition partition) {
-        List.copyOf(sessions).stream()
+    public void expireFetchesOf(TopicIdPartition partition) {
+        change(() -> List.copyOf(sessions).stream()
                 .filter(session -> session.asked().contains(partition))
-                .forEach(FakeSession::expire);
+                .forEach(FakeSession::expire));
     }
 }
