@@ -62,7 +62,9 @@ record RecordRules(long writtenMs) {
     private static final Map<String, Rule> RULES = Map.ofEntries(
             Map.entry("mirror", new Rule("a mirror's name", value -> Names.isMirror((String) value))),
             Map.entry("topic", new Rule("a topic's name", value -> Names.isTopic((String) value))),
-            Map.entry("linkedTo", new Rule("a topic's name", value -> Names.isTopic((String) value))),
+            Map.entry(
+                    "linkedTo",
+                    new Rule("a topic's name, or nothing", value -> value.equals("") || Names.isTopic((String) value))),
             Map.entry("operationId", ANY_ID),
             Map.entry("requestId", ANY_ID),
             Map.entry("subject", ANY_ID),

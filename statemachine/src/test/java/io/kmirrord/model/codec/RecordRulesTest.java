@@ -10,6 +10,7 @@ import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.StateRecord;
+import io.kmirrord.model.view.TransactionUse;
 import io.kmirrord.statemachine.SalvageOrigin;
 import io.kmirrord.statemachine.SalvageReason;
 import java.lang.reflect.ParameterizedType;
@@ -167,6 +168,15 @@ final class RecordRulesTest {
         assertThatThrownBy(() -> StateCodec.checked(record))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("mirror is 'a;b'; accepted: a mirror's name");
+    }
+
+    @Test
+    void aTopicWithoutTransactionsIsLinkedToNothing() {
+        RecordKey key = new RecordKey.TransactionUse("west", "orders");
+        StateRecord plain = new StateRecord(key, TransactionUse.none(5, NOW));
+        assertThat(((Known) decode(StateCodec.checked(plain))).record()).isEqualTo(plain);
+        assertThatThrownBy(() -> StateCodec.checked(new StateRecord(key, new TransactionUse(5, true, "a b", NOW))))
+                .hasMessage("linkedTo is 'a b'; accepted: a topic's name, or nothing");
     }
 
     /** The annotations are only on the test class path. */
