@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.cli.fake;
 
+import io.kmirrord.model.codec.StateCodec;
 import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
@@ -98,6 +99,8 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     @Override
     public synchronized CompletableFuture<Void> write(List<StateRecord> records) {
+        // The real writer rejects what no reader would accept.
+        records.forEach(StateCodec::checked);
         if (records.stream().anyMatch(lost)) {
             return CompletableFuture.failedFuture(new TimeoutException("not acknowledged"));
         }

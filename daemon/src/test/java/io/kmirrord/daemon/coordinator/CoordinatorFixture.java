@@ -20,6 +20,7 @@ import io.kmirrord.daemon.fake.FakeGroups;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.fake.FakeTopics;
 import io.kmirrord.daemon.threads.EventQueue;
+import io.kmirrord.model.codec.StateCodec;
 import io.kmirrord.model.view.StatePartitions;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.protocol.Backoff;
@@ -111,6 +112,7 @@ public final class CoordinatorFixture implements AutoCloseable {
     private final class ProbeWriter implements StateWriter {
         @Override
         public CompletableFuture<Void> write(List<StateRecord> records) {
+            records.forEach(StateCodec::checked);
             records.forEach(record -> topic.put(record.key(), record.value()));
             return CompletableFuture.completedFuture(null);
         }

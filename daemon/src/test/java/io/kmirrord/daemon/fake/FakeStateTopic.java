@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.fake;
 
+import io.kmirrord.model.codec.StateCodec;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.model.view.StateRecord;
@@ -94,6 +95,8 @@ public final class FakeStateTopic implements StateTopic, StateWriter {
 
     @Override
     public synchronized CompletableFuture<Void> write(List<StateRecord> records) {
+        // The real writer rejects what no reader would accept.
+        records.forEach(StateCodec::checked);
         if (unavailable) {
             held.add(new CompletableFuture<>());
             return held.getLast();

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kmirrord.cli.base.io.ExitCode;
 import io.kmirrord.it.fixture.ClusterOffsets;
 import io.kmirrord.it.fixture.Console;
+import io.kmirrord.it.fixture.Mirrors;
 import io.kmirrord.it.fixture.Records;
 import io.kmirrord.it.fixture.ToolRun;
+import io.kmirrord.statetopic.Consistency;
 import io.kmirrord.testkit.cluster.KafkaClassPath;
 import io.kmirrord.testkit.cluster.KafkaCluster;
 import io.kmirrord.testkit.cluster.Versions;
@@ -118,6 +120,17 @@ class OneBrokerIT {
         ok("start", "west");
         requireStates("MIRRORING");
         awaitLevel();
+        // A failover relies on these records when a leader does not respond.
+        try (Mirrors mirrors = Mirrors.open(destination.bootstrapServers())) {
+            assertThat(Poll.until(
+                            SOON,
+                            () -> mirrors.read(view -> Consistency.of(view, "west"))
+                                    .orElseThrow()
+                                    .plain()
+                                    .containsAll(TOPICS)))
+                    .as("all topics are stored as plain")
+                    .isTrue();
+        }
         mirrorctl(ExitCode.REFUSED, "start", "west", "--topics", "single");
         mirrorctl(ExitCode.REFUSED, "delete", "west");
     }

@@ -13,6 +13,7 @@ import io.kmirrord.daemon.fake.FakeCommits;
 import io.kmirrord.daemon.fake.FakeGroups;
 import io.kmirrord.daemon.fake.FakeStateTopic;
 import io.kmirrord.daemon.threads.NoAnswerException;
+import io.kmirrord.model.codec.StateCodec;
 import io.kmirrord.model.view.DaemonRequest;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
@@ -90,6 +91,7 @@ class FailoverTest {
     private final class DyingWriter implements StateWriter {
         @Override
         public CompletableFuture<Void> write(List<StateRecord> records) {
+            records.forEach(StateCodec::checked);
             for (StateRecord record : records) {
                 if (dies()) {
                     return CompletableFuture.failedFuture(new IllegalStateException("died"));
