@@ -64,6 +64,9 @@ final class GroupRecords {
     }
 
     private void sort(Pair pair, Outcome outcome) {
+        if (!isStorable(pair.group())) {
+            return;
+        }
         TopicPartition partition = pair.partition();
         if (outcome.cutTo() >= 0 && !done(pair, outcome)) {
             owing.computeIfAbsent(partition, name -> new ArrayList<>())
@@ -72,6 +75,11 @@ final class GroupRecords {
         if (outcome.theirs() >= 0 && hasOwnPlace(pair, outcome)) {
             own.computeIfAbsent(partition.topic(), name -> new HashSet<>()).add(pair.group());
         }
+    }
+
+    /** Old clients commit with an empty group id, which readers of the state topic reject. */
+    private static boolean isStorable(String group) {
+        return !group.isEmpty();
     }
 
     /** Returns whether the group has the planned offset. */
@@ -201,7 +209,8 @@ final class GroupRecords {
 
     private long seen(Pair pair) {
         CommittedOffset ours = round.present(pair.group(), pair.partition());
-        return ours == null ? -1 : ours.offset();
+        // A client can commit any number, but the state topic stores only those that a log can reach.
+        return ours == null || ours.offset() > 1L << 60 ? -1 : ours.offset();
     }
 
     /** Returns whether none of the partition's truncations stays open for all groups. */
@@ -212,8 +221,8 @@ final class GroupRecords {
         }
         TreeSet<CutOwed> then = new TreeSet<>(IN_ORDER);
         then.addAll(owing.getOrDefault(partition, List.of()));
-        round.present()
-                .unreadNow()
+        round.present().unreadNow().stream()
+                .filter(GroupRecords::isStorable)
                 .forEach(group -> then.add(
                         new CutOwed(group, partition.partition(), facts.cutTo(new Pair(group, partition)), -1)));
         owed.stream().filter(one -> !then.contains(one)).forEach(then::add);

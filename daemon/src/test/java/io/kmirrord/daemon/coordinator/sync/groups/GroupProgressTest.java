@@ -160,6 +160,20 @@ final class GroupProgressTest {
     }
 
     @Test
+    void aGroupOrOffsetThatCannotBeStoredDoesNotFailTheRound() {
+        site.source.commit("", A0, at(50, 3));
+        round();
+        site.here.commit("", A0, at(90, 3));
+        site.here.commit("far", A0, at(Long.MAX_VALUE, 3));
+        site.here.kind("", GroupList.Kind.ACTIVE);
+        site.here.kind("far", GroupList.Kind.ACTIVE);
+        site.cut(A0, 7, 60);
+        round();
+        assertThat(recorded().cutsOwed()).containsExactly(new CutOwed("far", 0, 60, -1));
+        assertThat(recorded().ownPlaces()).doesNotContain("");
+    }
+
+    @Test
     @DisplayName("Stale group offsets: a later, lower truncation is pending too, but not for a deleted group")
     void theLowestTruncationStaysPending() {
         round();
