@@ -9,6 +9,7 @@ import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.Releases;
 import io.kmirrord.model.view.StateRecord;
 import io.kmirrord.model.view.StateView;
+import io.kmirrord.statemachine.Touch;
 import io.kmirrord.statetopic.Consistency;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,8 +59,12 @@ final class TransactionWatch {
         }
     }
 
-    /** @param unknown the replicated partitions of the topics in which no transactional batch has been seen */
-    private record Facts(Consistency consistency, boolean started, Set<TopicPartition> unknown) {}
+    /**
+     * @param unknown the aligned partitions of the topics in which no transactional batch has been seen
+     * @param unaligned the topics that have replicated batches in a partition that cannot be queried yet
+     */
+    private record Facts(
+            Consistency consistency, boolean started, Set<TopicPartition> unknown, Set<String> unaligned) {}
 
     TransactionWatch(MirrorState state, Leaders leaders, TransactionUses uses, Runnable onWanted) {
         this.state = state;
@@ -96,6 +101,7 @@ final class TransactionWatch {
                 .filter(partition -> !plain.containsKey(partition))
                 .map(TopicPartition::topic)
                 .forEach(checked::remove);
+        checked.removeAll(facts.unaligned());
         checked.removeIf(topic ->
                 consistency.plain().contains(topic) || consistency.uses().containsKey(topic));
         uses.plain(checked);
@@ -124,6 +130,11 @@ final class TransactionWatch {
                     Consistency.isStarted(view, state.mirror(), scope.definition()),
                     scope.states().keySet().stream()
                             .filter(partition -> topics.contains(partition.topic()) && scope.isAligned(partition))
+                            .collect(Collectors.toSet()),
+                    scope.states().entrySet().stream()
+                            .filter(one ->
+                                    one.getValue().memory().touch() == Touch.MIRRORED && !scope.isAligned(one.getKey()))
+                            .map(one -> one.getKey().topic())
                             .collect(Collectors.toSet()));
         });
     }

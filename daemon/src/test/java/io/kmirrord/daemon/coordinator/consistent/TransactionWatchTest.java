@@ -61,26 +61,30 @@ class TransactionWatchTest {
         for (String name : List.of("a", "b", "c", "d")) {
             UUID id = new UUID(1, name.hashCode());
             states.desired("m", name, id, 1, 0, Desired.MIRRORING);
-            Memory replicated = Memory.beginning(null).withTouch(Touch.MIRRORED).withContact("source", 1);
-            topic.put(
-                    new RecordKey.MirrorPartitionState("m", id, 0, 1, 5),
-                    new RecordValue.MirrorPartitionState(
-                            name,
-                            new Recorded(
-                                    new EffectId(1, 5, 1),
-                                    StateName.MIRRORING,
-                                    "",
-                                    StateName.MIRRORING,
-                                    replicated,
-                                    -1,
-                                    null,
-                                    -1,
-                                    -1,
-                                    null,
-                                    0,
-                                    -1,
-                                    0)));
+            replicated(name, 0, StateName.MIRRORING);
         }
+    }
+
+    private void replicated(String name, int partition, StateName state) {
+        Memory replicated = Memory.beginning(null).withTouch(Touch.MIRRORED).withContact("source", 1);
+        topic.put(
+                new RecordKey.MirrorPartitionState("m", new UUID(1, name.hashCode()), partition, 1, 5),
+                new RecordValue.MirrorPartitionState(
+                        name,
+                        new Recorded(
+                                new EffectId(1, 5, 1),
+                                state,
+                                "",
+                                state,
+                                replicated,
+                                -1,
+                                null,
+                                -1,
+                                -1,
+                                null,
+                                0,
+                                -1,
+                                0)));
     }
 
     private Consistency stored() {
@@ -122,6 +126,19 @@ class TransactionWatchTest {
         watch.run();
         assertThat(stored().plain()).isEmpty();
         assertThat(stored().sets()).containsExactly(List.of("a"), List.of("c"));
+    }
+
+    @Test
+    void aTopicIsNotStoredAsPlainWhileAReplicatedPartitionCannotBeQueried() {
+        replicated("a", 1, StateName.PREPARING);
+        replicated("b", 1, StateName.ULE_RECOVERY);
+        watch.run();
+        assertThat(stored().plain()).isEmpty();
+
+        replicated("a", 1, StateName.MIRRORING);
+        ends.put(new TopicPartition("a", 1), 0L);
+        watch.run();
+        assertThat(stored().plain()).containsExactly("a");
     }
 
     @Test
