@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.sync.configs;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.WeakHashMap;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +15,22 @@ import org.jspecify.annotations.Nullable;
  *     does not report
  */
 public record TopicConfigs(Map<String, String> own, Map<String, String> inherited) {
+    /** Nearly all topics of a cluster have the same defaults, and a copy for each would take 5 KB. */
+    private static final Map<Map<String, String>, WeakReference<Map<String, String>>> DEFAULTS = new WeakHashMap<>();
+
     public TopicConfigs {
         own = Map.copyOf(own);
-        inherited = Map.copyOf(inherited);
+        inherited = shared(inherited);
+    }
+
+    private static synchronized Map<String, String> shared(Map<String, String> defaults) {
+        WeakReference<Map<String, String>> known = DEFAULTS.get(defaults);
+        Map<String, String> shared = known == null ? null : known.get();
+        if (shared == null) {
+            shared = Map.copyOf(defaults);
+            DEFAULTS.put(shared, new WeakReference<>(shared));
+        }
+        return shared;
     }
 
     /** Returns whether a topic of the cluster can have this key. */
