@@ -10,7 +10,7 @@ interface Copier {
     String SOURCE = "source broker";
 
     /** The process between both clusters. */
-    String COPIER = "copier";
+    String COPIER = "daemon or worker";
 
     /** The broker that hosts the replicated topic. */
     String DESTINATION = "destination broker";

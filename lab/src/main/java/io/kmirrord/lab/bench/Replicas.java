@@ -6,7 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Compares a catch-up into three replicas with a reassignment to three new replicas. Stateless. */
+/**
+ * Compares a catch-up into three replicas with a reassignment to three new replicas. Stateless.
+ *
+ * <p>Method of {@code bench/run --only replicas}: all processes have the packaged JVM options. Throughput counts each byte once. CPU time
+ * includes the source broker, and the column JIT shows the share of compilation that remained after the warm-up.
+ */
 final class Replicas implements Benchmark {
     private static final int REPLICAS = 3;
 

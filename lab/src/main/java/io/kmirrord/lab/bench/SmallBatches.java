@@ -8,7 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures the CPU time per batch of a mirror and a follower that keep up with small batches over many partitions. Stateless. */
+/**
+ * Measures the CPU time per batch of a mirror and a follower that keep up with small batches over many partitions. Stateless.
+ *
+ * <p>Method of {@code bench/run --only small-batches}: 2,000 batches per second, each with one 100-byte record and {@code acks=1}, go in
+ * turn to a mirrored and a followed topic. Rounds last 10 s, and all processes have the packaged JVM options.
+ */
 final class SmallBatches implements Benchmark {
     private static final int PER_SECOND = 2_000;
     private static final Duration ROUND = Duration.ofSeconds(10);

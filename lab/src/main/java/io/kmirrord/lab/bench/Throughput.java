@@ -216,10 +216,14 @@ record Throughput(List<Case> cases, boolean quick) implements Benchmark {
             table.put(SPEED_RATIO, column, againstFollower(samples, warm, Speed.RATE));
             table.put(COST_RATIO, column, againstFollower(samples, warm, Speed.CPU_AFTER_SOURCE));
             for (int partitions : List.of(1, 4)) {
-                table.put(DISTANCE_RATIO + partitions, column, againstRelayed(samples, warm, partitions));
+                String ratio = againstRelayed(samples, warm, partitions);
+                if (!ratio.isEmpty()) {
+                    table.put(DISTANCE_RATIO + partitions, column, ratio)
+                            .put(DISTANCE_RATIO + partitions, "target", "≥ 0.9");
+                }
             }
         }
-        return table.put(DISTANCE_RATIO + 1, "target", "≥ 0.9").put(DISTANCE_RATIO + 4, "target", "≥ 0.9");
+        return table;
     }
 
     private static String againstFollower(Samples samples, boolean warm, String measure) {

@@ -82,7 +82,7 @@ final class ReportTest {
         assertThat(new Report(RESULTS).tables())
                 .contains("| throughput ÷ follower | 0.50 (n=1) | 1.50 (1.00–2.00, n=2) |  |")
                 .contains("follower's broker | 3.00 (n=1) | 0.75 (0.50–1.00, n=2) |  |")
-                .contains("partitions: 1 |  |  |")
+                .doesNotContain("partitions: 1 |")
                 .contains("partitions: 4 |  | 0.75 (n=1) |");
     }
 
