@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.kmirrord.daemon.coordinator.topics;
 
-import static io.kmirrord.daemon.threads.Calls.await;
-
 import io.kmirrord.bridge.truncation.TruncationForecast;
 import io.kmirrord.daemon.coordinator.job.MirrorCalls;
 import io.kmirrord.daemon.coordinator.job.Refusal;
@@ -10,20 +8,12 @@ import io.kmirrord.daemon.coordinator.sync.groups.TruncatedReaders;
 import io.kmirrord.daemon.threads.NoAnswerException;
 import io.kmirrord.model.settings.NameList;
 import io.kmirrord.model.view.DaemonRequest.StartRequest;
-import io.kmirrord.model.view.DrillOffsets;
-import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.StartEffects;
-import io.kmirrord.model.view.StateView;
 import io.kmirrord.statemachine.RefusalCode;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,38 +25,17 @@ record StartConsent(LocalRecords local, TruncationForecast forecast, List<String
 
     /** Finds the affected groups; blocks. Groups that cannot be checked are reported, and do not prevent a start. */
     static StartConsent read(MirrorCalls calls, LocalRecords local, TruncationForecast forecast, List<String> emptied) {
-        Map<TopicPartition, Set<String>> saved =
-                await(() -> calls.parts().topic().read(view -> saved(view, calls.mirror(), local)));
         try {
-            TruncatedReaders found = TruncatedReaders.find(
-                    List.of(calls.parts().groups(), calls.parts().shares()), local.cuts());
-
-            List<TruncatedReaders.Reader> affected = found.readers().stream()
-                    .filter(one -> one.active()
-                            || !saved.getOrDefault(one.partition(), Set.of()).contains(one.group()))
-                    .toList();
-            return new StartConsent(local, forecast, emptied, new TruncatedReaders(affected, found.unknown()));
+            return new StartConsent(
+                    local,
+                    forecast,
+                    emptied,
+                    TruncatedReaders.find(
+                            List.of(calls.parts().groups(), calls.parts().shares()), local.cuts()));
         } catch (NoAnswerException e) {
             return new StartConsent(
                     local, forecast, emptied, new TruncatedReaders(List.of(), List.of(String.valueOf(e.getMessage()))));
         }
-    }
-
-    /** Returns the groups whose offsets a running drill has saved. Its stop may have moved them past the mark, and its end restores them. */
-    private static Map<TopicPartition, Set<String>> saved(StateView view, String mirror, LocalRecords local) {
-        Set<String> drilled = view.drilled(mirror);
-        return local.cuts().keySet().stream()
-                .filter(partition -> drilled.contains(partition.topic()))
-                .collect(Collectors.toMap(
-                        partition -> partition,
-                        partition -> Stream.of(false, true)
-                                .flatMap(share -> view
-                                        .get(new RecordKey.DrillOffsets(
-                                                mirror, partition.topic(), partition.partition(), share))
-                                        .stream())
-                                .flatMap(offsets -> ((DrillOffsets) offsets).groups().stream())
-                                .map(group -> URLDecoder.decode(group.id(), StandardCharsets.UTF_8))
-                                .collect(Collectors.toSet())));
     }
 
     StartEffects effects() {

@@ -10,7 +10,6 @@ import io.kmirrord.daemon.coordinator.CoordinatorFixture;
 import io.kmirrord.daemon.coordinator.sync.groups.CommittedOffset;
 import io.kmirrord.daemon.coordinator.sync.groups.GroupList;
 import io.kmirrord.model.view.DaemonRequest;
-import io.kmirrord.model.view.DrillOffsets;
 import io.kmirrord.model.view.RecordKey;
 import io.kmirrord.model.view.RecordValue;
 import io.kmirrord.statemachine.Desired;
@@ -354,27 +353,6 @@ final class LocalRecordsTest {
         assertThat(started.details())
                 .containsEntry("groups past the truncation offset", "past")
                 .containsEntry("groups not checked", "broker 2 did not list its groups");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aGroupThatTheEndOfADrillRestoresIsNamedOnlyWhileItHasMembers(boolean drilled) {
-        site.states.desired("m", "a", A, 4, 0, Desired.STOPPED);
-        stopHere();
-        site.destination.write("a", 0, 101);
-        if (drilled) {
-            site.topic.put(new RecordKey.Drill("m", "a"), new RecordValue.Drill(4, List.of("a"), 0));
-        }
-        List<DrillOffsets.Saved> saved =
-                List.of(new DrillOffsets.Saved("moved%2F1", 100, 5, ""), new DrillOffsets.Saved("busy", 100, 5, ""));
-        site.topic.put(new RecordKey.DrillOffsets("m", "a", 0, false), new DrillOffsets(E, saved, true, 0));
-        group("moved/1", 101, GroupList.Kind.EMPTY);
-        group("excluded", 101, GroupList.Kind.EMPTY);
-        group("busy", 101, GroupList.Kind.ACTIVE);
-
-        assertThat(preview("s1", 0).details())
-                .containsEntry("groups past the truncation offset", drilled ? "excluded" : "excluded,moved/1")
-                .containsEntry("groups with active members", "busy");
     }
 
     private static Recorded stopped(long mark) {
