@@ -78,6 +78,11 @@ final class LostPeerTest extends ApiFixture {
         assertThat(plan()).isEqualTo(503);
         assertThat(logins).doesNotContain(WEST);
 
+        PartitionProgress reached = Samples.progress("west", "orders", 1, 5, 5);
+        cluster.progress.put(reached.partition(), reached);
+        assertThat(plan()).as("another daemon reaches it").isEqualTo(403);
+        cluster.progress.remove(reached.partition());
+
         west.responds = true;
         assertThat(plan()).as("only the daemons cannot reach it").isEqualTo(403);
     }

@@ -76,7 +76,10 @@ public final class Peers {
     public static void requireRunning(Invocation call, Destination destination, Endpoint peer) {
         try {
             OptionalLong awaySinceMs = Snapshot.sourceAwaySinceMs(destination, call.mirror());
-            if (awaySinceMs.isEmpty()) {
+            // One daemon behind a firewall must not make a slow response decisive.
+            if (awaySinceMs.isEmpty()
+                    || destination.progressAtHand(call.mirror(), _ -> true).values().stream()
+                            .anyMatch(progress -> progress.sourceAwaySinceMs() < 0)) {
                 call.destinations().requireListening(peer.config());
             } else if (!call.destinations().responds(peer.config())) {
                 throw CliError.UNREACHABLE.with(
